@@ -380,13 +380,16 @@ pub fn check_alter(table: &TableSchema, next: &TableSchema) -> Result<()> {
     let named = TABLES.iter().copied().find(|def| &*table.database == DATABASE && &*table.name == def.name);
     let Some(def) = named else { return Ok(()) };
     let types = def.types()?;
-    if let (Ok(_), Err(why)) = (def.ids_in(table, types), def.ids_in(next, types)) {
+    if def.ids_in(table, types).is_err() {
+        return Ok(());
+    }
+    if let Err(why) = def.ids_in(next, types) {
         let mend = "Add a column beside it, or rename the table first: the next request makes a new one";
         let text = format!("OTLP fills {DATABASE}.{}, and cannot fill a table that {why}. {mend}", def.name);
         return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
     }
     let is_computed = |t: &TableSchema, name| t.column_named(name).is_some_and(|c| !c.hidden && !c.insertable());
-    let mut names = def.all_columns().map(|c| c.name).filter(|_| def.ids_in(table, types).is_ok());
+    let mut names = def.all_columns().map(|c| c.name);
     if let Some(name) = names.find(|name| is_computed(next, name) && !is_computed(table, name)) {
         let text = format!(
             "OTLP gives the column {name} of {DATABASE}.{}, so it cannot be MATERIALIZED. Add a column beside it",

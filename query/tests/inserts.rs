@@ -95,6 +95,14 @@ fn a_piece_has_the_same_rows_when_it_is_sent_again() {
 }
 
 #[test]
+fn folded_rows_with_drawn_keys_are_one_piece() {
+    let db = Db::new();
+    db.ok("CREATE TABLE t (k UInt32 DEFAULT rand(), v UInt64) ENGINE = SummingMergeTree ORDER BY k");
+    db.blocks("INSERT INTO t (v) SELECT 1 FROM numbers(200000)", &[("insert_deduplication_token", "x")]).unwrap();
+    assert_eq!(db.store.written().len(), 1);
+}
+
+#[test]
 fn a_token_is_one_tenant_s() {
     let db = Db::new();
     // A table of all tenants, where the same rows with the same token come from two of them.

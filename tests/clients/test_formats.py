@@ -265,6 +265,17 @@ def test_arrow_and_parquet_mean_the_same(client, theirs, tmp_path):
                 assert theirs(sql.format(tmp_path / "ours.parquet"), "TSV") == theirs(sql.format(tmp_path / "theirs.parquet"), "TSV")
 
 
+@pytest.mark.parametrize("name", ["Arrow", "ArrowStream"])
+def test_texts_of_arrow_keep_bytes_that_are_no_utf8(client, theirs, name):
+    arrow = pytest.importorskip("pyarrow")
+    sql = "SELECT unhex('ff61') AS s, [toLowCardinality(unhex('c3'))] AS a, toNullable(s) AS n"
+    read = arrow.ipc.open_file if name == "Arrow" else arrow.ipc.open_stream
+    ours, wanted = (read(data).read_all() for data in (client.raw(sql, fmt=name), theirs(sql, name)))
+    assert ours.schema.types == wanted.schema.types
+    as_bytes = arrow.schema([("s", arrow.binary()), ("a", arrow.list_(arrow.binary())), ("n", arrow.binary())])
+    assert ours.cast(as_bytes).to_pylist() == wanted.cast(as_bytes).to_pylist() == [{"s": b"\xffa", "a": [b"\xc3"], "n": b"\xffa"}]
+
+
 def test_rows_that_a_limit_left_out_need_not_fit_the_format(client):
     times = "SELECT DISTINCT [CAST(if(number = 0, '100:00:00', '01:00:00'), 'Time')] AS a FROM numbers(3)"
     assert client.raw(times + " LIMIT 1 OFFSET 1", fmt="Arrow").endswith(b"ARROW1")

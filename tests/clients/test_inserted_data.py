@@ -303,6 +303,46 @@ def test_a_retry_behind_a_new_view_loses_no_row(db):
     assert db.query("SELECT uniqExact(id) FROM t", fmt="TSV") == "3000\n"
 
 
+def test_a_retry_of_folded_rows_behind_a_new_view_loses_no_row(db):
+    data = "".join(f"{i}\n" for i in range(100)).encode()
+    db.query("CREATE TABLE t (id UInt32) ENGINE = ReplacingMergeTree ORDER BY id")
+    db.query("INSERT INTO t FORMAT CSV", data, insert_deduplication_token="once")
+    # As if only some data groups had got their rows; beside a view one gets all.
+    db.query("DELETE FROM t WHERE id >= 50")
+    db.query("CREATE MATERIALIZED VIEW v ENGINE = Null AS SELECT id FROM t")
+    db.query("INSERT INTO t FORMAT CSV", data, insert_deduplication_token="once")
+    assert db.query("SELECT uniqExact(id) FROM t", fmt="TSV") == "100\n"
+
+
+@pytest.mark.parametrize("rows", [1, 100_000])
+def test_a_retry_of_folded_rows_with_drawn_keys_is_stored_once(db, rows):
+    db.query("CREATE TABLE t (id UUID DEFAULT generateUUIDv4(), v UInt64) ENGINE = SummingMergeTree ORDER BY id")
+    for _ in range(20 if rows == 1 else 2):
+        db.query("INSERT INTO t (v) FORMAT CSV", b"1\n" * rows, insert_deduplication_token="once")
+    assert db.query("SELECT sum(v) FROM t", fmt="TSV") == f"{rows}\n"
+
+
+def test_a_retry_with_drawn_keys_into_a_table_that_is_spread_loses_no_row(db):
+    db.query("CREATE TABLE t (id UInt64, v UInt64) ENGINE = ReplacingMergeTree ORDER BY id")
+    db.query("INSERT INTO t SELECT number, 1000 FROM numbers(100)")
+    db.query("ALTER TABLE t MODIFY COLUMN id DEFAULT rand64()")
+    data = "".join(f"{i}\n" for i in range(100)).encode()
+    db.query("INSERT INTO t (v) FORMAT CSV", data, insert_deduplication_token="once")
+    db.query("DELETE FROM t WHERE v BETWEEN 50 AND 99")
+    db.query("INSERT INTO t (v) FORMAT CSV", data, insert_deduplication_token="once")
+    assert db.query("SELECT uniqExact(v) FROM t WHERE v < 100", fmt="TSV") == "100\n"
+
+
+def test_equal_rows_that_tables_on_their_way_change_are_other_rows(db):
+    db.query("CREATE TABLE t (origin String DEFAULT 'last', v UInt32) ENGINE = MergeTree ORDER BY v SETTINGS non_replicated_deduplication_window = 9")
+    for name, columns, behind in (("middle", "origin String DEFAULT 'middle', v UInt32", "t"), ("first", "origin String DEFAULT 'last', v UInt32", "middle"),
+                                  ("narrow", "origin String DEFAULT 'last', v UInt8", "t")):
+        db.query(f"CREATE TABLE {name} ({columns}) ENGINE = Distributed(any, currentDatabase(), {behind})")
+    for name, v in (("first", 1), ("middle", 1), ("narrow", 258), ("t", 258)):
+        db.query(f"INSERT INTO {name} (v) SELECT toUInt32({v}) ORDER BY ALL")
+    assert db.rows("SELECT origin, v FROM t ORDER BY v, origin") == [["last", 1], ["middle", 1], ["last", 2], ["last", 258]]
+
+
 def test_equal_rows_through_tables_with_other_defaults_are_other_rows(db):
     db.query("CREATE TABLE t (origin String DEFAULT 'last', v UInt32) ENGINE = MergeTree ORDER BY v SETTINGS non_replicated_deduplication_window = 9")
     for name, default in (("a", "DEFAULT 'a'"), ("b", "DEFAULT 'b'"), ("none", "")):

@@ -486,3 +486,18 @@ def test_ttl_merges_reach_the_rows_of_every_tenant(node):
     node.query("SYSTEM START TTL MERGES otel_logs")
     for user, table in tables:
         until(lambda: ask(node, user, f"SELECT Body FROM {table}") == f"{user}\n", limit=90, what=f"the TTL of {user}'s {table}")
+
+
+def test_the_operator_ends_a_mutation_that_holds_a_shared_table(node):
+    fill(node)
+    listed = "SELECT mutation_id, command FROM system.mutations WHERE table = 'otel_logs' AND NOT is_done"
+    slow = "ALTER TABLE default.otel_logs DELETE WHERE Body != 'annsecret' AND (SELECT max(sleepEachRow(0.1)) FROM numbers(600) SETTINGS max_block_size = 1) = 0"
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        ended = pool.submit(refusal, node, "ann", slow, max_block_size=1)
+        until(lambda: ended.done() or ask(node, "ann", listed), what="the mutation")
+        name, command = clean(ask(node, "default", listed), "default").rstrip("\n").split("\t")
+        assert name.startswith("tenant_7_mutation_") and command == "(of tenant 7)"
+        assert ask(node, "bob", listed) == ask(node, "bob", "KILL MUTATION WHERE 1 AND NOT is_done") == ""
+        assert clean(ask(node, "default", f"KILL MUTATION WHERE mutation_id = '{name}'"), "default").startswith("waiting")
+        assert ended.result().code == 394
+    assert ask(node, "ann", "SELECT count() FROM default.otel_logs") != "0\n"

@@ -35,6 +35,7 @@ impl std::io::Write for Taken {
 }
 
 pub struct Arrow {
+    /// Of the batches.
     schema: SchemaRef,
     sink: Option<Sink>,
 }
@@ -45,14 +46,18 @@ fn ipc(e: arrow::error::ArrowError) -> Error {
 
 impl Arrow {
     pub fn new(header: &[(String, Type)], o: &FormatOptions, file: bool) -> Result<Arrow> {
-        let fields: Vec<FieldRef> = header.iter().map(|(n, t)| field(n, t, false, o)).collect();
-        let schema = Arc::new(Schema::new(fields));
+        let schema_of =
+            |o: &FormatOptions| Schema::new(header.iter().map(|(n, t)| field(n, t, false, o)).collect::<Fields>());
+        let told = schema_of(o);
+        // ClickHouse writes the bytes of a text as they are, also where they are no UTF-8. The library's strings cannot hold such, but
+        // a batch names no types, and bytes are laid out as strings are.
+        let schema = Arc::new(schema_of(&FormatOptions { arrow_string_as_string: false, ..o.clone() }));
         let options = IpcWriteOptions::default();
         let sink = if file {
-            let writer = FileWriter::try_new_with_options(Taken::default(), &schema, options).map_err(ipc)?;
+            let writer = FileWriter::try_new_with_options(Taken::default(), &told, options).map_err(ipc)?;
             Sink::File(Box::new(writer))
         } else {
-            let writer = StreamWriter::try_new_with_options(Vec::new(), &schema, options).map_err(ipc)?;
+            let writer = StreamWriter::try_new_with_options(Vec::new(), &told, options).map_err(ipc)?;
             Sink::Stream(Box::new(writer))
         };
         Ok(Arrow { schema, sink: Some(sink) })
@@ -202,17 +207,6 @@ pub(super) fn convert(array: &ArrayRef, ty: &Type, to: &DataType) -> Result<Arra
             let bits = arrow::buffer::BooleanBuffer::from_iter(a.values().iter().map(|b| *b != 0));
             Arc::new(BooleanArray::new(bits, a.nulls().cloned()))
         }
-        (Type::String, DataType::Utf8) => {
-            let a = array.as_binary_view_opt().ok_or_else(wrong)?;
-            // Arrow's strings must be UTF-8: what is not is replaced rather than sent as a damaged column (docs/known-problems.md).
-            let texts = (0..a.len()).map(|i| (!a.is_null(i)).then(|| String::from_utf8_lossy(a.value(i))));
-            Arc::new(texts.collect::<arrow::array::StringArray>())
-        }
-        (Type::FixedString(_), DataType::Utf8) => {
-            let a = array.as_fixed_size_binary_opt().ok_or_else(wrong)?;
-            let texts = (0..a.len()).map(|i| (!a.is_null(i)).then(|| String::from_utf8_lossy(a.value(i))));
-            Arc::new(texts.collect::<arrow::array::StringArray>())
-        }
         (Type::Date, DataType::Date32) => {
             let a = array.as_primitive_opt::<at::UInt16Type>().ok_or_else(wrong)?;
             Arc::new(a.unary::<_, at::Date32Type>(i32::from))
@@ -234,11 +228,12 @@ pub(super) fn convert(array: &ArrayRef, ty: &Type, to: &DataType) -> Result<Arra
         (Type::DateTime64(p, _), DataType::Timestamp(u, _)) => {
             let a = array.as_primitive_opt::<at::Int64Type>().ok_or_else(wrong)?;
             let factor = 10i64.pow(unit_digits(*u).saturating_sub(u32::from(*p)));
-            if let Some(out) = a.iter().flatten().find(|v| v.checked_mul(factor).is_none()) {
+            let too_far = |out: i64| {
                 let text = format!("Cannot convert value {out} of type {ty} to {to}, which has no room for it");
-                return Err(Error::new(Code::ValueIsOutOfRangeOfDataType, text));
-            }
-            let scaled: PrimitiveArray<at::Int64Type> = a.unary(|v| v.saturating_mul(factor));
+                Error::new(Code::ValueIsOutOfRangeOfDataType, text)
+            };
+            let scaled: PrimitiveArray<at::Int64Type> =
+                if factor == 1 { a.clone() } else { a.try_unary(|v| v.checked_mul(factor).ok_or_else(|| too_far(v)))? };
             arrow::compute::cast(&scaled, to).map_err(ipc)?
         }
         (Type::Time(p), DataType::Time32(u) | DataType::Time64(u)) => {

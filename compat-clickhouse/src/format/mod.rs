@@ -156,6 +156,16 @@ impl Kind {
         )
     }
 
+    /// Whether a file of it is a whole, behind whose end no rows are read.
+    pub fn is_one_document(self, options: &FormatOptions) -> bool {
+        match self {
+            Kind::Arrow | Kind::ArrowStream | Kind::Avro | Kind::Npy | Kind::Parquet | Kind::Xml => true,
+            Kind::Json { .. } | Kind::JsonColumns(Columns::Metadata) | Kind::JsonObjectEachRow => true,
+            Kind::Custom => !options.custom.result_after.is_empty(),
+            _ => false,
+        }
+    }
+
     /// Whether its writer can begin another result. ClickHouse's of JSONObjectEachRow numbers the objects through each of its blocks.
     fn begins_again(self) -> bool {
         self.is_of_rows() && !matches!(self, Kind::Avro | Kind::JsonObjectEachRow | Kind::Prometheus)

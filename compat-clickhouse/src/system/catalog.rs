@@ -488,18 +488,22 @@ fn mutations(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let list = |items: Vec<Value>| Value::Array(items.into());
     let by_id: HashMap<_, _> = schemas(cx).into_iter().map(|t| (t.id, t)).collect();
     let mut out = Vec::new();
-    for (_, m) in cx.engine.mutations.list(cx.session.tenant.tenant) {
-        let Some(t) = by_id.get(&m.table) else { continue };
+    let tenant = cx.session.tenant.tenant;
+    for m in cx.engine.mutations.list(tenant) {
+        let table = by_id
+            .get(&m.table)
+            .filter(|t| m.tenant == tenant || olly_types::catalog::is_shared_table(&t.database, &t.name));
+        let Some(t) = table else { continue };
         let waiting: Vec<Value> = match m.finished {
             Some(_) => Vec::new(),
             None => stored_parts(cx, m.table).iter().map(|p| s(p.id.to_string())).collect(),
         };
         let hindrance = cx.engine.snapshots.hindrance(m.table).filter(|_| m.finished.is_none());
-        for command in &m.commands {
+        for command in &m.commands_to(tenant) {
             out.push(vec![
                 s(&t.database),
                 s(&t.name),
-                s(format!("mutation_{}.txt", m.number)),
+                s(m.id_to(tenant)),
                 s(without_secrets(command)),
                 seconds(m.created),
                 m.finished.map_or(u(0u64), seconds),

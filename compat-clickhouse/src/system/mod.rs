@@ -147,6 +147,11 @@ impl SystemTables for Tables {
         unknown.filter(|e| e.code == Code::UnknownFormat).map_or(Ok(()), Err)
     }
 
+    fn appends(&self, name: &str, cx: &SystemContext<'_>) -> Result<bool> {
+        let format = format::find(name).ok_or_else(|| format::unknown(name))?;
+        Ok(!format.kind.is_one_document(&format_options(cx)?))
+    }
+
     fn encoder(&self, wanted: &FileFormat<'_>, cx: &SystemContext<'_>) -> Result<Box<dyn RowsEncoder>> {
         files::encoder(wanted, cx)
     }

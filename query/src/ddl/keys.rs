@@ -7,7 +7,7 @@ use crate::expr::ExprKind;
 use crate::sql::ast;
 use crate::sql::display::format_expr;
 use crate::sql::rewrite::columns_read;
-use crate::sql::walk::for_each_child;
+use crate::sql::walk::find_call;
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type};
 use std::sync::Arc;
@@ -33,29 +33,18 @@ fn is_refused(env: &QueryEnv, name: &str) -> bool {
 
 /// The name of such a function that an expression calls, other than those that are `spared`.
 pub(super) fn volatile_call<'e>(env: &QueryEnv, e: &'e ast::Expr, spared: &[&str]) -> Option<&'e str> {
-    if let ast::ExprKind::Function(f) = &e.kind
-        && is_refused(env, &f.name)
-        && !LET_THROUGH.iter().chain(spared).any(|name| *name == f.name)
-    {
-        return Some(f.name.as_str());
-    }
-    let mut found = None;
-    for_each_child(e, &mut |child| found = found.or_else(|| volatile_call(env, child, spared)));
-    found
+    let is_spared = |name: &str| LET_THROUGH.contains(&name) || spared.contains(&name);
+    find_call(e, &|f| is_refused(env, &f.name) && !is_spared(&f.name)).map(|f| f.name.as_str())
 }
 
-/// Refuses the call of a user's function whose body could not be put in its place: another body would give rows other keys.
-fn is_inlined(env: &QueryEnv, e: &ast::Expr, what: &str) -> Result<()> {
-    if let ast::ExprKind::Function(f) = &e.kind
-        && !env.is_copying_definition
-        && env.shared.catalog.function(&f.name).is_some()
-    {
+/// Refuses the call of a user's function whose body could not be put in its place: another body would give rows other keys, or
+/// let others expire.
+pub(super) fn is_inlined(env: &QueryEnv, e: &ast::Expr, what: &str) -> Result<()> {
+    let call = find_call(e, &|f| env.shared.catalog.function(&f.name).is_some());
+    call.filter(|_| !env.is_copying_definition).map_or(Ok(()), |f| {
         let why = "its body has a dot behind a parameter, or a lambda that hides one";
-        return Err(Error::unsupported(format!("{what} with the function {} ({why})", f.name)));
-    }
-    let mut done = Ok(());
-    for_each_child(e, &mut |child| done = done.clone().and_then(|()| is_inlined(env, child, what)));
-    done
+        Err(Error::unsupported(format!("{what} with the function {} ({why})", f.name)))
+    })
 }
 
 /// Whether a stored expression may give something else the next time.

@@ -1,4 +1,4 @@
-//! KILL QUERY, KILL MUTATION: the condition is looked at for each that the tenant has.
+//! KILL QUERY, KILL MUTATION: the condition is looked at for each that the tenant sees.
 
 use crate::bind::Binder;
 use crate::engine::ProcessInfo;
@@ -132,16 +132,13 @@ fn mutations(env: &Arc<QueryEnv>, k: &Kill) -> Result<Outcome> {
     }
     let tenant = env.session.tenant.tenant;
     for row in &mut rows {
-        let id = row.get(2).map(String::as_str).unwrap_or_default();
-        let number = id.strip_prefix("mutation_").and_then(|id| id.strip_suffix(".txt")).and_then(|n| n.parse().ok());
         let name = |column: usize| row.get(column).map(String::as_str).unwrap_or_default();
-        let table = env.shared.catalog.table(name(0), name(1));
-        let status = match number.zip(table) {
+        let status = match env.shared.catalog.table(name(0), name(1)) {
             _ if k.test => "unknown_status",
-            Some((number, table)) => match env.shared.mutations.remove(tenant, table.id, number) {
+            Some(table) => match env.shared.mutations.remove(tenant, table.id, name(2)) {
                 Some(running) if running.finished.is_none() => {
                     // Its later commands end in any case.
-                    env.shared.processes.kill(tenant, &running.query_id);
+                    env.shared.processes.kill(running.tenant, &running.query_id);
                     if running.is_told { "cant_cancel" } else { "waiting" }
                 }
                 Some(_) => "waiting",

@@ -8,7 +8,7 @@
 
 use super::columns::refuse;
 use super::create::{bare, since_mark};
-use super::keys::{expires, no_time, parts, volatile_call};
+use super::keys::{expires, is_inlined, no_time, parts, volatile_call};
 use super::readers::{is_among, namesakes};
 use crate::bind::Binder;
 use crate::bind::changed::{Partition, is_condition};
@@ -19,6 +19,7 @@ use crate::expr::{Expr, ExprKind};
 use crate::sql::ast::{self, StatementKind, TtlAction, TtlElement};
 use crate::sql::display::{format_expr, format_storage};
 use crate::sql::rewrite::{columns_read, is_within, rename_column};
+use crate::sql::walk::find_call;
 use crate::sql::{ParseOptions, expression_of, parse_statement};
 use olly_types::schema::{ColumnDef, EarlierTtl, TableSchema, Ttl};
 use olly_types::{Code, ColumnId, Error, Result, Type, Value};
@@ -71,7 +72,7 @@ pub(super) fn exprs(e: &mut TtlElement) -> Vec<&mut ast::Expr> {
 /// # Errors
 /// 36 for a function that may give something else the next time, unless `allow_suspicious_ttl_expressions` is on.
 pub(super) fn declared(env: &QueryEnv, time: &ast::Expr) -> Result<()> {
-    names_its_tables(env, time)?;
+    stands_by_itself(env, time)?;
     let is_constant = columns_read(time).is_empty();
     if env.settings.bool_or("allow_suspicious_ttl_expressions", false)? {
         return refuse(is_constant, "a TTL that reads no column");
@@ -93,21 +94,19 @@ pub(super) fn declared(env: &QueryEnv, time: &ast::Expr) -> Result<()> {
     })
 }
 
-/// Refuses a `joinGet` without a database: it would mean that of who asks.
-fn names_its_tables(env: &QueryEnv, e: &ast::Expr) -> Result<()> {
+/// Refuses what would mean something else later: a `joinGet` without a database, which is that of who asks, and a user's function.
+fn stands_by_itself(env: &QueryEnv, e: &ast::Expr) -> Result<()> {
     let is_bare = |name: &ast::Expr| match &name.kind {
         ast::ExprKind::Literal(ast::Literal::String(name)) => !name.contains(&b'.'),
         ast::ExprKind::Identifier(parts) => parts.len() == 1,
         _ => false,
     };
-    let mut done = match &e.kind {
-        ast::ExprKind::Function(f) if f.name.starts_with("joinGet") && !env.is_copying_definition => {
-            refuse(f.args.first().is_some_and(is_bare), "in a TTL joinGet of a table without its database ('db.table')")
-        }
-        _ => Ok(()),
-    };
-    crate::sql::walk::for_each_child(e, &mut |child| done = done.clone().and_then(|()| names_its_tables(env, child)));
-    done
+    let bare = find_call(e, &|f| f.name.starts_with("joinGet") && f.args.first().is_some_and(is_bare));
+    refuse(
+        bare.is_some() && !env.is_copying_definition,
+        "in a TTL joinGet of a table without its database ('db.table')",
+    )?;
+    is_inlined(env, e, "a TTL")
 }
 
 /// What the clause TTL of a statement has parts dropped by, and its canonical text.
@@ -118,7 +117,7 @@ pub(super) fn ttl(
 ) -> Result<(Option<Ttl>, String)> {
     for e in elements {
         declared(env, &e.expr)?;
-        exprs(&mut e.clone()).into_iter().skip(1).try_for_each(|own| names_its_tables(env, own))?;
+        exprs(&mut e.clone()).into_iter().skip(1).try_for_each(|own| stands_by_itself(env, own))?;
         if let TtlAction::Recompress(codecs) = &e.action {
             super::codecs::codec_text(env, codecs, None)?;
         }

@@ -322,6 +322,10 @@ pub trait SystemTables: Send + Sync {
     fn unpack(&self, compression: &str, _: &[u8], _memory: &mut Reservation) -> Result<Vec<u8>> {
         Err(Error::unsupported(format!("compression {compression}")))
     }
+    /// Whether rows can follow those that a file in this format has.
+    fn appends(&self, format: &str, _: &SystemContext<'_>) -> Result<bool> {
+        Err(Error::unsupported(format!("writing format {format}")))
+    }
     /// A writer of rows for a file.
     fn encoder(&self, wanted: &FileFormat<'_>, _: &SystemContext<'_>) -> Result<Box<dyn RowsEncoder>> {
         Err(Error::unsupported(format!("writing format {}", wanted.format)))

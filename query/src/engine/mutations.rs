@@ -29,6 +29,22 @@ pub struct Mutation {
 }
 
 impl Mutation {
+    /// Whether a tenant sees it. The operator sees those of others while they run: they may hold the turn of a table that all share.
+    fn is_shown_to(&self, tenant: TenantId) -> bool {
+        self.tenant == tenant || tenant.is_operator() && self.finished.is_none()
+    }
+
+    /// Its `mutation_id` to a tenant that sees it.
+    pub fn id_to(&self, tenant: TenantId) -> String {
+        let whose = if self.tenant == tenant { String::new() } else { format!("tenant_{}_", self.tenant) };
+        format!("{whose}mutation_{}.txt", self.number)
+    }
+
+    /// Its commands likewise: nobody reads the texts of another tenant.
+    pub fn commands_to(&self, tenant: TenantId) -> Vec<String> {
+        if self.tenant == tenant { self.commands.clone() } else { vec![format!("(of tenant {})", self.tenant)] }
+    }
+
     fn text_bytes(&self) -> usize {
         self.query_id.len() + self.commands.iter().map(String::len).sum::<usize>()
     }
@@ -71,9 +87,9 @@ impl Mutations {
         self.1.lock().get(&(tenant, table)).copied().unwrap_or_default()
     }
 
-    /// A tenant's, each with its number.
-    pub fn list(&self, tenant: TenantId) -> Vec<(u64, Mutation)> {
-        self.0.lock().1.iter().filter(|(_, m)| m.tenant == tenant).map(|(n, m)| (*n, m.clone())).collect()
+    /// Those that a tenant sees, the oldest first.
+    pub fn list(&self, tenant: TenantId) -> Vec<Mutation> {
+        self.0.lock().1.values().filter(|m| m.is_shown_to(tenant)).cloned().collect()
     }
 
     /// The log is about to hear of the one that this query runs.
@@ -82,10 +98,10 @@ impl Mutations {
         all.1.values_mut().filter(|m| m.tenant == tenant && *m.query_id == *query_id).for_each(|m| m.is_told = true);
     }
 
-    /// Takes one of a tenant's table off the list; it is told which it was. One that will still be done stays until its statement ends.
-    pub fn remove(&self, tenant: TenantId, table: TableId, number: u64) -> Option<Mutation> {
+    /// Takes one off the list, by the id that it has to a tenant; it is told which it was. One that will still be done stays until its statement ends.
+    pub fn remove(&self, tenant: TenantId, table: TableId, id: &str) -> Option<Mutation> {
         let mut all = self.0.lock();
-        let meant = |m: &Mutation| (m.tenant, m.table, m.number) == (tenant, table, number);
+        let meant = |m: &Mutation| m.table == table && m.is_shown_to(tenant) && m.id_to(tenant) == id;
         let (key, found) = all.1.iter().find(|(_, m)| meant(m)).map(|(key, m)| (*key, m.clone()))?;
         if !found.is_told || found.finished.is_some() {
             all.1.remove(&key);
@@ -139,7 +155,7 @@ mod tests {
             };
             all.begin(mutation).finish(created);
         }
-        assert_eq!(all.list(tenant).iter().map(|(_, m)| m.number).collect::<Vec<_>>(), [2, 3, 4, 5]);
+        assert_eq!(all.list(tenant).iter().map(|m| m.number).collect::<Vec<_>>(), [2, 3, 4, 5]);
         all.merged(tenant, table, 7);
         all.dropped(&[table]);
         assert_eq!(all.merged_rows(tenant, table), 0);
@@ -160,7 +176,7 @@ mod tests {
             is_told: false,
         });
         all.tell(tenant, "q");
-        assert!(all.remove(tenant, table, 1).is_some());
+        assert!(all.remove(tenant, table, "mutation_1.txt").is_some());
         assert_eq!(all.list(tenant).len(), 1);
         drop(running);
         assert!(all.list(tenant).is_empty());

@@ -7,7 +7,7 @@ use crate::bind::NamedFile;
 use crate::ddl::turns::{self, Subject, Turn};
 use crate::engine::execute::with_binder;
 use crate::engine::files::{Files, compression_of};
-use crate::engine::{Block, FileFormat, RowsEncoder, Settings};
+use crate::engine::{Block, FileFormat, RowsEncoder};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, InsertSource};
 use arrow::array::ArrayRef;
@@ -15,16 +15,6 @@ use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, TableId};
 use std::rc::Rc;
 use std::sync::Arc;
-
-/// Whether the files of a format, in any case, are a whole: rows cannot follow later.
-fn is_whole(format: &str, settings: &Settings) -> bool {
-    match format.to_ascii_lowercase().as_str() {
-        "arrow" | "arrowstream" | "avro" | "npy" | "orc" | "parquet" | "xml" | "jsonobjecteachrow" => true,
-        "jsonl" | "jsonlines" | "jsoncolumns" | "jsoncompactcolumns" => false,
-        name if name.starts_with("customseparated") => settings.text("format_custom_result_after_delimiter").is_some(),
-        name => name.starts_with("json") && !name.contains("eachrow"),
-    }
-}
 
 /// Bytes of [`FileFormat::head`].
 const HEAD: u64 = 16;
@@ -89,7 +79,8 @@ impl FileSink {
         // Nothing may follow a stream of brotli.
         let method = compression.as_deref().and_then(compression_of);
         let brotli = method == Some("br");
-        if kept > 0 && (brotli || is_whole(&format, &env.settings)) {
+        let context = env.system_context(&env.settings);
+        if kept > 0 && (brotli || !env.shared.system.appends(&format, &context)?) {
             if !setting("engine_file_allow_create_multiple_files")? {
                 let format = if brotli { "brotli" } else { format.as_str() };
                 let text = format!(
@@ -111,7 +102,6 @@ impl FileSink {
             behind_others,
             head: &head,
         };
-        let context = env.system_context(&env.settings);
         let encoder = env.shared.system.encoder(&wanted, &context)?;
         Ok(FileSink { files, name, _turn: turn, encoder, kept, unfinished: None })
     }

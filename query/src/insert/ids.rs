@@ -35,8 +35,9 @@ pub(super) struct Ids {
     passing: Option<TableId>,
     /// The columns that a table before the last fills otherwise than that would, each with its table.
     filled_before: Vec<(TableId, Arc<str>)>,
-    /// The columns whose defaults may give the same rows other keys the next time. None of a table that folds rows, whose keys must
-    /// choose their group.
+    /// The tables before the last that have a column in another type, and so may change what is given.
+    converting: BTreeSet<TableId>,
+    /// The columns whose defaults may give the same rows other keys the next time.
     drawn: Vec<Arc<str>>,
     /// `insert_deduplication_token`
     token: Option<String>,
@@ -55,7 +56,10 @@ pub(super) struct BlockId {
     pub piece_rows: usize,
     /// That is less than all.
     pub is_cut: bool,
+    /// A piece is known by which of the block's rows its data group gets, too.
     by_rows: bool,
+    /// One group gets all rows of a folding table. A try that spread them by their keys has left only some there.
+    is_at_home: bool,
     /// Its rows may have other keys the next time, so that these must not decide which piece a row is in.
     pub has_drawn_keys: bool,
 }
@@ -71,7 +75,7 @@ impl Ids {
             _ => true,
         };
         // ClickHouse's Buffer table joins what it is given, so equal INSERTs are no equal blocks.
-        let by_rows = by_rows && !super::views::is_buffered(env, &to.named);
+        let by_rows = by_rows && !to.is_buffered;
         let wanted = match table.deduplicates() {
             Some(false) => false,
             // Without a window of its own a plain MergeTree table knows only tokens.
@@ -83,15 +87,21 @@ impl Ids {
             return Ok(None);
         }
         let before = || to.completing.iter().flat_map(|front| front.columns.iter().map(move |c| (front.id, c)));
-        let differs =
-            |(_, c): &(TableId, &ColumnDef)| table.column_named(&c.name).is_none_or(|last| last.default != c.default);
+        // The first table that has a column fills it.
+        let mut filled = BTreeSet::new();
+        let fills_otherwise = |(_, c): &(TableId, &ColumnDef)| {
+            filled.insert(Arc::clone(&c.name))
+                && table.column_named(&c.name).is_none_or(|last| last.default != c.default)
+        };
+        let converts = |(_, c): &(TableId, &ColumnDef)| table.column_named(&c.name).is_some_and(|last| last.ty != c.ty);
         // Any of those before may end up in a key.
         let drawn_before = before().map(|(_, c)| c).filter(|c| is_drawn(env, c));
-        let drawn = drawn_for_keys(env, table).into_iter().chain(drawn_before).filter(|_| table.fold.is_none());
+        let drawn = drawn_for_keys(env, table).into_iter().chain(drawn_before);
         Ok(Some(Ids {
             tenant,
             passing: (table.engine == Engine::Null).then_some(table.id),
-            filled_before: before().filter(differs).map(|(front, c)| (front, Arc::clone(&c.name))).collect(),
+            filled_before: before().filter(fills_otherwise).map(|(front, c)| (front, Arc::clone(&c.name))).collect(),
+            converting: before().filter(converts).map(|(front, _)| front).collect(),
             drawn: drawn.map(|c| Arc::clone(&c.name)).collect(),
             by_rows: token.is_none(),
             token,
@@ -115,9 +125,9 @@ impl Ids {
         h.field(self.token.as_deref().unwrap_or_default().as_bytes());
         if self.by_rows {
             hash_rows(given, &mut h)?;
-            let fronts: BTreeSet<_> =
-                self.filled_before.iter().filter(|(_, name)| omits(given, name)).map(|(front, _)| front.0).collect();
-            fronts.iter().for_each(|front| h.field(&front.to_le_bytes()));
+            let filling = self.filled_before.iter().filter(|(_, name)| omits(given, name)).map(|(front, _)| front);
+            let fronts: BTreeSet<&TableId> = filling.chain(&self.converting).collect();
+            fronts.iter().for_each(|front| h.field(&front.0.to_le_bytes()));
         }
         let number = self.seen.entry(h.finish()).or_default();
         h.field(&number.to_le_bytes());
@@ -130,6 +140,7 @@ impl Ids {
             piece_rows,
             is_cut: piece_rows < given.block.rows,
             by_rows: self.by_rows,
+            is_at_home: false,
             has_drawn_keys: self.drawn.iter().any(|name| omits(given, name)),
         })
     }
@@ -146,8 +157,8 @@ fn is_drawn(env: &QueryEnv, column: &ColumnDef) -> bool {
 }
 
 /// The columns of a table's keys, and those that these are made of, whose defaults may give something else the next time.
-fn drawn_for_keys<'t>(env: &QueryEnv, table: &'t TableSchema) -> Vec<&'t ColumnDef> {
-    if !table.columns.iter().any(|c| is_drawn(env, c)) {
+pub(super) fn drawn_for_keys<'t>(env: &QueryEnv, table: &'t TableSchema) -> Vec<&'t ColumnDef> {
+    if table.columns.iter().all(|c| c.hidden || c.default.is_none()) {
         return Vec::new();
     }
     let ids = table.sort_key.iter().chain(&table.partition_key).chain(&table.routing);
@@ -170,6 +181,16 @@ impl BlockId {
         (self.piece_rows, self.is_cut) = (rows, false);
     }
 
+    /// It is of a table that folds rows, of which `rows` are left. Which these are depends on settings, so a piece is not known by
+    /// them, unless drawn keys choose their groups: a retry is then stored again, rather than taken for other rows.
+    pub fn of_folded(&mut self, rows: usize, has_home: bool) {
+        (self.is_at_home, self.by_rows) = (has_home, self.has_drawn_keys && !has_home);
+        if self.has_drawn_keys {
+            // Other rows fold the next time, and the rest would move from one piece to another.
+            self.leave_whole(rows);
+        }
+    }
+
     /// The id of the `nth` piece that a data group gets. `rows`: which of the block's rows that gets, since a default such as
     /// `rand()` in the key sends others there each time. `cut`: which of how many parts of the piece it is, where
     /// defaults have made that too large. Cut in another way, also where a column has another type and so another size, a block is
@@ -178,8 +199,11 @@ impl BlockId {
         let mut h = ContentHasher::default();
         h.field(&self.hash.to_le_bytes());
         h.field(&(nth as u64).to_le_bytes());
-        if self.is_cut {
+        if self.is_cut || self.has_drawn_keys && cut.1 > 1 {
             h.field(&(self.piece_rows as u64).to_le_bytes());
+        }
+        if self.is_at_home {
+            h.field(b"at home");
         }
         [cut.0, cut.1].into_iter().filter(|_| cut.1 > 1).for_each(|n| h.field(&(n as u64).to_le_bytes()));
         rows.iter().filter(|_| self.by_rows).for_each(|row| h.update(&row.to_le_bytes()));

@@ -187,7 +187,9 @@ impl Completion {
                 });
             }
         })?;
-        arrival::stamp(table, &mut added, arrival::numbers(env.shared.clock.now(), batch.rows))?;
+        if table.fold.is_some() {
+            arrival::stamp(table, &mut added, arrival::numbers(env.shared.clock.now(), batch.rows))?;
+        }
         Ok(Completion { added: stored(table, batch.rows, &added)?, kept, violations })
     }
 

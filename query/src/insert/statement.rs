@@ -145,7 +145,7 @@ fn table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Destination> {
     {
         return Err(super::views::not_written(named.engine));
     }
-    let Way { target: schema, fronts, completing } = way_to_rows(env, &named)?;
+    let Way { target: schema, fronts, completing, is_buffered } = way_to_rows(env, &named)?;
     // The rows are in the store, where no INSERT takes any away.
     if schema.engine == Engine::File && env.settings.bool_or("engine_file_truncate_on_insert", false)? {
         let totals = env.shared.snapshots.totals(env.session.tenant.tenant, schema.id);
@@ -156,7 +156,7 @@ fn table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Destination> {
     // The names of a replicated table have one definition.
     let has_own = super::views::is_front(&named) || named.engine == Engine::MaterializedView;
     let named = if has_own { named } else { Arc::clone(&schema) };
-    Ok(Destination { named, schema, fronts, completing, temporary: of_session })
+    Ok(Destination { named, schema, fronts, completing, is_buffered, temporary: of_session })
 }
 
 /// What a table function takes rows as: a table that is in no catalog.

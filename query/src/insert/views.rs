@@ -5,6 +5,7 @@
 //! already is not given in again.
 
 use super::complete::Completer;
+use super::ids::drawn_for_keys;
 use super::part_order::{is_small, sorted};
 use super::partitions::{Touched, check_keys};
 use super::write::stored;
@@ -100,7 +101,8 @@ pub(super) fn are_followed(catalog: &dyn CatalogView, blocks: &[WriteBlock]) -> 
 
 /// The one group for all rows of this table, where it needs one. Rows of views stay in their block, so equal keys of a table that
 /// folds or groups rows meet only if all tables that views tie to it are written to one group; and the order of rows, by which a Join table
-/// knows the first or the last of a key, is kept only within a group.
+/// knows the first or the last of a key, is kept only within a group. Keys that are drawn anew (`DEFAULT now()`) would send the
+/// rows of a retry to groups that do not know them.
 pub(crate) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) -> Option<GroupId> {
     if !followed && table.fold.is_none() && table.grouped_mark.is_none() && !table.engine.keeps_order() {
         return None;
@@ -113,7 +115,9 @@ pub(crate) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) 
         }
         // Rows that are spread by their keys already must be met there by later ones.
         let is_empty = || env.shared.snapshots.totals(tenant, table.id).is_some_and(|(rows, _)| rows == 0);
-        table.grouped_mark?;
+        if table.grouped_mark.is_none() && drawn_for_keys(env, table).is_empty() {
+            return None;
+        }
         return if is_empty() { Some(of_tenant) } else { env.shared.snapshots.only_group(tenant, table.id) };
     }
     let reached = reached_from(env, table);
@@ -221,7 +225,7 @@ pub(super) fn with_rows_of_views(
         let rows = rows_of(env, &source, &section)?;
         for (followed, view) in views {
             let from: Vec<TableId> = from.iter().copied().chain([followed]).collect();
-            let Way { target, fronts, completing } = match way_to_rows(env, &view) {
+            let Way { target, fronts, completing, .. } = match way_to_rows(env, &view) {
                 Err(e) if e.code == Code::UnknownTable && (dropped || is_gone(view.id)) => continue,
                 way => way?,
             };
@@ -325,12 +329,6 @@ pub fn target_of(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Arc<TableSc
     follow(env, table, &mut |_| {})
 }
 
-/// Whether a Buffer table is on the way to it.
-pub(super) fn is_buffered(env: &QueryEnv, table: &Arc<TableSchema>) -> bool {
-    let mut found = false;
-    follow(env, table, &mut |passed| found |= passed.engine == Storage::Buffer).is_ok() && found
-}
-
 /// How rows get to that table.
 pub(super) struct Way {
     pub target: Arc<TableSchema>,
@@ -338,6 +336,8 @@ pub(super) struct Way {
     pub fronts: Vec<Arc<TableSchema>>,
     /// Those that have defaults, types or constraints of their own, from the first.
     pub completing: Vec<Arc<TableSchema>>,
+    /// One of all before it is a Buffer table.
+    pub is_buffered: bool,
 }
 
 /// # Errors
@@ -377,7 +377,8 @@ pub(super) fn way_to_rows(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Wa
             completing.push(Arc::clone(front));
         }
     }
-    Ok(Way { target, fronts, completing })
+    let is_buffered = passed.iter().any(|t| t.engine == Storage::Buffer);
+    Ok(Way { target, fronts, completing, is_buffered })
 }
 
 /// Whether a table takes rows for another.

@@ -86,8 +86,8 @@ fn blocks_of(
     let mut routing: Vec<(Type, ArrayRef)> = Vec::with_capacity(schema.routing.len());
     // Tables whose merges fold rows have equal keys in one group, however many rows come with them.
     let small = super::part_order::is_small(schema, rows) && schema.fold.is_none();
-    let by_keys =
-        spread == Spread::Rows && !small && home.is_none() && !block.is_some_and(|block| block.has_drawn_keys);
+    let is_drawn = block.is_some_and(|block| block.has_drawn_keys) && schema.fold.is_none();
+    let by_keys = spread == Spread::Rows && !small && home.is_none() && !is_drawn;
     for id in schema.routing.iter().filter(|_| by_keys) {
         let array = column(id).ok_or_else(|| Error::new(Code::LogicalError, "a routing column is not stored"))?;
         routing.push((type_of(*id)?, array));
@@ -123,15 +123,13 @@ fn blocks_of(
             Some(block) => (block.piece_rows, GROWN_PIECE_BYTES),
             None => (count, PIECE_BYTES),
         };
-        // Which rows are left by folding depends on settings.
-        let rows: &[u32] = if schema.fold.is_some() { &[] } else { picks.values() };
         for (nth, at) in (0..count).step_by(step.max(1)).enumerate() {
             let (first, n) = (out.len(), step.min(count - at));
             let piece = if n == count { stored.clone() } else { some_rows(&stored, at, n)? };
             split(schema, place, n, &piece, most, &mut out)?;
             let parts = out.len() - first;
             for (part, made) in out.iter_mut().skip(first).enumerate() {
-                made.id = block.map(|block| block.piece(rows, nth, (part, parts)));
+                made.id = block.map(|block| block.piece(picks.values(), nth, (part, parts)));
             }
         }
     }
@@ -267,13 +265,15 @@ pub struct Destination {
     /// See [`super::views::Way`].
     pub fronts: Vec<Arc<TableSchema>>,
     pub completing: Vec<Arc<TableSchema>>,
+    pub is_buffered: bool,
     /// The table is the session's.
     pub temporary: bool,
 }
 
 impl From<Arc<TableSchema>> for Destination {
     fn from(schema: Arc<TableSchema>) -> Destination {
-        Destination { named: Arc::clone(&schema), schema, fronts: Vec::new(), completing: Vec::new(), temporary: false }
+        let (fronts, completing) = (Vec::new(), Vec::new());
+        Destination { named: Arc::clone(&schema), schema, fronts, completing, is_buffered: false, temporary: false }
     }
 }
 
@@ -341,12 +341,18 @@ impl Writer {
         if let Some(id) = id.as_mut().filter(|_| self.spread == Spread::Whole) {
             id.leave_whole(rows);
         }
-        let keeps_order = id.as_ref().is_some_and(|id| id.is_cut && id.has_drawn_keys);
+        if let Some(id) = id.as_mut().filter(|_| schema.fold.is_some()) {
+            id.of_folded(rows, self.home.is_some());
+        }
+        let bytes: u64 = columns.iter().map(|(_, a)| value_bytes(a)).sum();
+        // A piece is known by the places of its rows, which drawn keys must not decide.
+        let may_be_cut = |id: &BlockId| id.is_cut || bytes > GROWN_PIECE_BYTES || schema.fold.is_some();
+        let keeps_order = id.as_ref().is_some_and(|id| id.has_drawn_keys && may_be_cut(id));
         if !self.followers.exist() && !keeps_order && super::part_order::is_small(&schema, rows) {
             columns = super::part_order::sorted(&schema, rows, columns)?;
         }
         // Casts and defaults can make much of little.
-        let mut held = self.env.memory.reserve(columns.iter().map(|(_, a)| value_bytes(a)).sum())?;
+        let mut held = self.env.memory.reserve(bytes)?;
         let partitions = Touched::within_limit(&self.env, &schema, rows, &columns)?;
         let bytes = if rows == 0 {
             0

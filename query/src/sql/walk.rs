@@ -43,6 +43,18 @@ fn transformers<'a>(list: &'a [Transformer], f: &mut dyn FnMut(&'a Expr)) {
     }
 }
 
+/// The first call in the tree of `e`, outer ones first, that is `wanted`. Not in subqueries.
+pub fn find_call<'a>(e: &'a Expr, wanted: &dyn Fn(&FunctionCall) -> bool) -> Option<&'a FunctionCall> {
+    if let ExprKind::Function(f) = &e.kind
+        && wanted(f)
+    {
+        return Some(f);
+    }
+    let mut found = None;
+    for_each_child(e, &mut |child| found = found.or_else(|| find_call(child, wanted)));
+    found
+}
+
 /// Expressions in the tree of `e`, counted up to `max` (a literal's elements and subqueries count by their text's length).
 pub fn count_nodes(e: &Expr, max: usize) -> usize {
     let mut stack = vec![e];
