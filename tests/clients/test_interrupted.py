@@ -3,6 +3,7 @@ import contextlib
 import os
 import random
 import re
+import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
 
@@ -54,6 +55,25 @@ def test_a_partition_that_is_moved_for_a_client_that_goes_is_whole_in_one_table(
     assert counts() == found
     server.query(move)
     assert counts() == ["0\t0\n", "70000\t70000\n"]
+
+
+@pytest.mark.parametrize("rows", [8, 200_000])
+@pytest.mark.parametrize("is_whole", [True, False], ids=["whole", "cut"])
+def test_an_insert_goes_on_when_its_client_has_closed_its_side(server, db, rows, is_whole):
+    db.query("CREATE TABLE t (k UInt32, s String) ENGINE = MergeTree ORDER BY k")
+    body = b"".join(b"%d\t%s\n" % (i, b"x" * 20) for i in range(rows))
+    head = f"POST /?database={db.database}&query=INSERT+INTO+t+FORMAT+TSV HTTP/1.1\r\nContent-Length: {len(body) + (not is_whole)}\r\n\r\n"
+    with socket.create_connection(("127.0.0.1", server.port("clickhouse-http")), timeout=60) as client:
+        # Behind a request that would end with its client.
+        client.sendall(b"GET /?query=SELECT+42 HTTP/1.1\r\n\r\n")
+        answer = b""
+        while b"\n42\n" not in answer:
+            answer += client.recv(4096)
+        client.sendall(head.encode() + body)
+        client.shutdown(socket.SHUT_WR)
+        answer = client.makefile("rb").read()
+    assert (b"HTTP/1.1 200" in answer) == is_whole, answer
+    assert db.one("SELECT count() FROM t") == (rows if is_whole else 0)
 
 
 def test_a_statement_past_its_deadline_is_answered_when_it_has_cleaned_up(own, tmp_path):

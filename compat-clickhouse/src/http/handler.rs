@@ -219,6 +219,8 @@ async fn run(
     let most = largest_sql(&settings)?;
     let identifiers = || session.parameters().into_iter().chain(p.parameters.iter().cloned()).collect();
     let (sql, cut) = statement(&prefix, input, most, identifiers, &mut held).await?;
+    let reads = Effect::of(&sql) == Effect::Reads;
+    wire.ends_with_client(reads);
     let text = QueryText {
         sql: sql.clone(),
         cut,
@@ -258,7 +260,7 @@ async fn run(
     };
     let counters = Arc::clone(&text.counters);
     let told = || counters.has_progress().then(|| summary(&counters, service.backend.nanos_since(started), 0));
-    let execution = telling(execute(service, &session, text), progress, wire, told).await;
+    let execution = telling(execute(service, &session, text, reads), progress, wire, told).await;
     let execution = execution.inspect_err(|_| {
         // Only for that setting is the statement parsed once more.
         if settings.get(Failed::SETTING).is_none() && !String::from_utf8_lossy(&sql).contains(Failed::SETTING) {
@@ -314,8 +316,8 @@ fn told_headers(headers: &HeaderMap) -> Vec<(String, String)> {
     told.map(|(name, value)| (name.to_string(), String::from_utf8_lossy(value.as_bytes()).into_owned())).collect()
 }
 
-/// Runs a statement on a task of its own: one that changes something ends even when the client goes away.
-async fn execute(service: &Arc<Service>, session: &Arc<Session>, text: QueryText) -> Result<Execution> {
+/// Runs a statement on a task of its own: one that changes something ends even when its connection is cut.
+async fn execute(service: &Arc<Service>, session: &Arc<Session>, text: QueryText, reads: bool) -> Result<Execution> {
     struct AbortOnDrop(tokio::task::AbortHandle, bool);
     impl Drop for AbortOnDrop {
         fn drop(&mut self) {
@@ -324,7 +326,6 @@ async fn execute(service: &Arc<Service>, session: &Arc<Session>, text: QueryText
             }
         }
     }
-    let reads = Effect::of(&text.sql) == Effect::Reads;
     let (service, session) = (Arc::clone(service), Arc::clone(session));
     let task = tokio::spawn(async move { service.backend.execute(&session, text).await });
     let _guard = AbortOnDrop(task.abort_handle(), reads);

@@ -78,7 +78,9 @@ pub async fn serve(listener: TcpListener, service: Arc<Service>, stop: Cancellat
 async fn serve_one(socket: TcpStream, peer: SocketAddr, service: Arc<Service>, stop: CancellationToken) {
     let urls = Arc::new(long_url::LongUrls::default());
     let (socket, wire) = wire::split(socket, service.options.waits.send, Some(Arc::clone(&urls)));
+    let watched = Arc::clone(&wire);
     let handle = move |request: Request<Incoming>| {
+        wire.ends_with_client(false);
         let (service, wire) = (Arc::clone(&service), Arc::clone(&wire));
         let (mut parts, body) = request.into_parts();
         let (body, fate) = Guarded::new(body, &parts.headers, BODY, true);
@@ -89,18 +91,27 @@ async fn serve_one(socket: TcpStream, peer: SocketAddr, service: Arc<Service>, s
     };
     let mut builder = hyper::server::conn::http1::Builder::new();
     builder.timer(TokioTimer::new()).header_read_timeout(KEEP_ALIVE).max_buf_size(1 << 20).keep_alive(true);
+    // Or hyper drops any request at the client's end, also an INSERT in the middle of a body that has come whole.
+    builder.half_close(true);
     let connection = builder.serve_connection(TokioIo::new(socket), hyper::service::service_fn(handle));
     tokio::pin!(connection);
-    tokio::select! {
-        done = connection.as_mut() => {
-            if let Err(e) = done {
-                tracing::debug!("http: connection of {peer} ended: {e}");
+    let served = async {
+        tokio::select! {
+            done = connection.as_mut() => {
+                if let Err(e) = done {
+                    tracing::debug!("http: connection of {peer} ended: {e}");
+                }
+            }
+            () = stop.cancelled() => {
+                connection.as_mut().graceful_shutdown();
+                let _ = connection.await;
             }
         }
-        () = stop.cancelled() => {
-            connection.as_mut().graceful_shutdown();
-            let _ = connection.await;
-        }
+    };
+    tokio::select! {
+        biased;
+        () = served => {}
+        () = std::future::poll_fn(|cx| watched.poll_deserted(cx)) => {}
     }
 }
 

@@ -1,5 +1,6 @@
-//! A connection's socket under hyper, with three things that hyper has no words for: header lines that go out while a query
-//! still runs, knowing when a body's bytes have left, and an end to waiting for a client that does not take its answer.
+//! A connection's socket under hyper, with four things that hyper has no words for: header lines that go out while a query
+//! still runs, knowing when a body's bytes have left, an end to waiting for a client that does not take its answer, and requests of
+//! which some end with their client and others do not.
 //!
 //! Invariant: bytes of ours go out only before the first byte of an answer's head.
 
@@ -27,6 +28,8 @@ pub struct Wire {
     /// Whether nothing more goes out, and who waits to write.
     cut: AtomicBool,
     writer: futures::task::AtomicWaker,
+    /// The request at hand changes nothing.
+    only_reads: AtomicBool,
     out: Mutex<Out>,
 }
 
@@ -70,6 +73,7 @@ pub fn split(socket: TcpStream, patience: Duration, urls: Option<Arc<LongUrls>>)
         waker: Default::default(),
         cut: AtomicBool::new(false),
         writer: Default::default(),
+        only_reads: AtomicBool::new(false),
         out,
     };
     let wire = Arc::new(wire);
@@ -95,6 +99,23 @@ impl Wire {
                 Ok(n) if n > 0 => drop(out.waiting.drain(..n)),
                 _ => break,
             }
+        }
+    }
+
+    /// Says whether the request at hand ends with its client. One that was sent whole and changes something does not.
+    pub fn ends_with_client(&self, only_reads: bool) {
+        self.only_reads.store(only_reads, Ordering::Release);
+    }
+
+    /// Ready when the client of such a request has closed its side. For the task of the connection, behind each poll of that.
+    pub fn poll_deserted(&self, cx: &mut Context<'_>) -> Poll<()> {
+        if !self.only_reads.load(Ordering::Acquire) {
+            return Poll::Pending;
+        }
+        match self.out.lock().socket.as_ref().poll_peek(cx, &mut ReadBuf::new(&mut [0])) {
+            Poll::Ready(Ok(0) | Err(_)) => Poll::Ready(()),
+            // Bytes are those of the next request.
+            Poll::Ready(Ok(_)) | Poll::Pending => Poll::Pending,
         }
     }
 
