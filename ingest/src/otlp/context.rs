@@ -11,6 +11,8 @@ use olly_types::{Result, hash};
 const CONTEXT: u32 = 1;
 const ITEMS: u32 = 2;
 const SCHEMA_URL: u32 = 3;
+/// Where OTLP 0.15 to 0.18 had a resource's scopes, in the same layout. As the Collector does, it is read where there are no others.
+const DEPRECATED_ITEMS: u32 = 1000;
 
 /// Names of a signal's three levels.
 pub struct Levels {
@@ -32,6 +34,8 @@ pub struct Context {
     /// Content hash of the resource's attributes: part of the routing key.
     pub resource_hash: u128,
     resource_url: Vec<u8>,
+    /// The field that has the resource's scopes.
+    scopes_field: u32,
     scope: AttrBuf,
     scope_content: Vec<u8>,
     /// Content hash of all that describes the scope: runs of one scope keep their keys.
@@ -62,7 +66,7 @@ pub fn each_item<'a>(
         let resource_fault = context.read_resource(resource, levels.resource)?;
         let mut scopes = Walk::new(resource, levels.resource);
         while let Some(f) = scopes.next()? {
-            if f.number != ITEMS {
+            if f.number != context.scopes_field {
                 continue;
             }
             let scope = f.bytes()?;
@@ -98,6 +102,7 @@ impl Context {
         self.resource.clear();
         self.resource_url.clear();
         self.service.clear();
+        self.scopes_field = DEPRECATED_ITEMS;
         let mut fault = None;
         let mut walk = Walk::new(bytes, message);
         while let Some(f) = walk.next()? {
@@ -110,6 +115,7 @@ impl Context {
                         }
                     }
                 }
+                ITEMS => self.scopes_field = ITEMS,
                 SCHEMA_URL => replace(&mut self.resource_url, &f)?,
                 _ => {}
             }

@@ -100,6 +100,10 @@ pub async fn read(
         }
         rest.extend_from_slice(&data);
     }
+    // HTTP/2 may end a stream without an error at any point; the sender repeats all.
+    if length < expected {
+        return Err(Failure::malformed(format!("the body ends after {length} of its {expected} bytes")));
+    }
     reservation.resize(length)?;
     Ok((if rest.is_empty() { first } else { rest.freeze() }, reservation))
 }
