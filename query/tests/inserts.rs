@@ -17,7 +17,6 @@ fn data_that_is_not_all_there_is_left_to_the_protocol() {
         ("INSERT INTO t VALUES", false, Some(20)),
         ("INSERT INTO t FORMAT RowBinary\n ", false, Some(31)),
         ("INSERT INTO t FORMAT TSV\n", false, Some(25)),
-        ("INSERT INTO t", false, None),
     ] {
         let query = QueryText { sql: sql.into(), cut, ..QueryText::default() };
         let Ok(Execution::Insert(sink)) = db.block_on(db.engine.execute(&db.session, query)) else {

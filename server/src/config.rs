@@ -387,7 +387,8 @@ fn seconds(text: &str) -> Result<i64> {
         'w' => 604_800,
         _ => return Err(bad()),
     };
-    n.checked_mul(factor).filter(|n| *n > 0 && *n < 200 * 365 * 86_400).ok_or_else(bad)
+    let seconds = n.checked_mul(factor).filter(|n| *n > 0 && *n < 200 * 365 * 86_400);
+    seconds.ok_or_else(|| anyhow!("'{text}' must be more than 0 and less than 200 years"))
 }
 
 /// Variables called OLLYSTACK_… that nobody reads: most likely misspelt. Kubernetes sets some for a service called ollystack.

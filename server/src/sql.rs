@@ -10,17 +10,19 @@ use http_body_util::{BodyExt, Full, StreamBody};
 use hyper_util::client::legacy::Client;
 use hyper_util::client::legacy::connect::HttpConnector;
 use hyper_util::rt::TokioExecutor;
-use olly_query::sql::ast::StatementKind;
-use olly_query::sql::parse_statement;
-use parking_lot::Mutex;
+use olly_query::sql::display::quote_ident;
+use olly_query::sql::{split_statements, wants_rows};
+use olly_types::Code;
 use std::io::{ErrorKind, IsTerminal, Read, Write};
 use std::process::ExitCode;
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering::Relaxed;
 use std::time::{Duration, Instant};
 
 #[derive(Args)]
 pub struct SqlArgs {
-    /// Statements, separated by `;`. Without them standard input is read, or a prompt shown. An INSERT that ends with
-    /// FORMAT takes its rows from standard input
+    /// Statements, separated by `;`. Without them standard input is read, or a prompt shown. An INSERT with FORMAT or
+    /// VALUES and no rows behind that takes them from standard input
     pub query: Option<String>,
     /// The server's ClickHouse HTTP address, also as http://HOST:PORT
     #[arg(long, default_value = "127.0.0.1:8123", value_name = "ADDRESS", value_parser = server_address)]
@@ -44,6 +46,8 @@ pub struct SqlArgs {
 
 /// How often a running query is asked for its progress.
 const TICK: Duration = Duration::from_millis(200);
+/// How long the server keeps a session that is not used: the most that it allows.
+const SESSION_SECONDS: u32 = 3600;
 /// Bytes of standard input in one piece of an INSERT's body.
 const PIECE: usize = 256 << 10;
 
@@ -53,10 +57,9 @@ type RequestBody = UnsyncBoxBody<Bytes, std::io::Error>;
 pub struct Remote {
     client: Client<HttpConnector, RequestBody>,
     args: SqlArgs,
-    /// Keeps SET between statements.
+    /// Keeps SET, USE and temporary tables between statements.
     session: String,
-    /// Of names without one; USE changes it.
-    database: Mutex<String>,
+    has_session: AtomicBool,
     format: String,
     interactive: bool,
     /// Whether a progress line is drawn (on a terminal).
@@ -89,7 +92,7 @@ fn server_address(text: &str) -> Result<String> {
 const HELP: &str = "\
 Statements end with `;` and may go over several lines. ClickHouse SQL; what is there: SELECT name FROM system.functions;
   SHOW TABLES;  DESCRIBE otel_logs;       what can be asked
-  SELECT … FORMAT Vertical;               another format for one answer
+  SELECT … FORMAT Vertical;  SELECT … \\G  another format for one answer
   SET max_threads = 1;  USE system;       hold until you leave
   help, exit                              need no `;` (also ?, quit, \\q)
   Ctrl-C                                  cancels the query that runs, or clears what was typed; Ctrl-D leaves";
@@ -120,7 +123,7 @@ impl Remote {
         };
         Remote {
             client: Client::builder(TokioExecutor::new()).build_http(),
-            database: Mutex::new(args.database.clone()),
+            has_session: AtomicBool::new(false),
             args,
             session: format!("demo-{}", std::process::id()),
             format: "TabSeparatedWithNames".into(),
@@ -131,7 +134,7 @@ impl Remote {
 
     /// Runs one statement and streams its answer to `out`.
     pub async fn run(&self, sql: &str, out: &mut impl Write) -> Result<()> {
-        self.send(sql, false, out).await
+        self.send(sql, false, &self.format, out).await
     }
 
     fn request(&self, uri: &str, body: RequestBody) -> Result<http::Request<RequestBody>> {
@@ -148,22 +151,40 @@ impl Remote {
         let sql = format!(
             "SELECT read_rows, total_rows_approx, read_bytes, memory_usage, peak_memory_usage FROM system.processes WHERE query_id = '{id}'"
         );
-        let uri = format!("http://{}/?default_format=TabSeparated&log_queries=0", self.args.server);
-        let response = self.client.request(self.request(&uri, text_body(sql)).ok()?).await.ok()?;
-        let body = response.into_body().collect().await.ok()?.to_bytes();
-        Figures::parse(std::str::from_utf8(&body).ok()?)
+        Figures::parse(&self.ask(&sql, "").await.ok()?)
     }
 
-    /// The server's version. Errors: it cannot be reached, or refuses us.
-    async fn version(&self) -> Result<String> {
-        let a = &self.args;
-        let uri = format!("http://{}/?database={}&default_format=TabSeparated", a.server, encode(&a.database));
-        let request = self.request(&uri, text_body("SELECT version()".into()))?;
+    /// The answer to a statement of our own. Errors: the server cannot be reached, or refuses it.
+    async fn ask(&self, sql: &str, parameters: &str) -> Result<String> {
+        let uri = format!("http://{}/?default_format=TabSeparated&log_queries=0&{parameters}", self.args.server);
+        let request = self.request(&uri, text_body(sql.to_string()))?;
         let response = self.client.request(request).await.map_err(|e| self.unreachable(&e))?;
         let ok = response.status().is_success();
         let body = response.into_body().collect().await?.to_bytes();
         let text = String::from_utf8_lossy(&body).trim_end().to_string();
         if ok { Ok(text) } else { Err(anyhow!("{text}")) }
+    }
+
+    /// The parameters of a request in our session, which is begun in the database of the command line unless it is there.
+    async fn in_session(&self) -> Result<String> {
+        let session = format!("session_id={}&session_timeout={SESSION_SECONDS}", self.session);
+        if !self.has_session.load(Relaxed) {
+            let mut begin = String::from("USE ");
+            quote_ident(&mut begin, if self.args.database.is_empty() { "default" } else { &self.args.database });
+            // With a database that is not there the request is refused before it makes a session.
+            self.ask(&begin, &format!("{session}&database={}", encode(&self.args.database))).await?;
+            self.has_session.store(true, Relaxed);
+        }
+        // A new one would take the next statement without the limits, the database and the temporary tables of this one.
+        Ok(session + "&session_check=1")
+    }
+
+    /// Frees what the server keeps for us. It does so by itself in the end.
+    async fn end_session(&self) {
+        if self.has_session.swap(false, Relaxed) {
+            let parameters = format!("session_id={}&session_check=1&close_session=1", self.session);
+            let _ = tokio::time::timeout(Duration::from_secs(1), self.ask("SELECT 1", &parameters)).await;
+        }
     }
 
     fn unreachable(&self, e: &dyn std::error::Error) -> anyhow::Error {
@@ -180,16 +201,13 @@ impl Remote {
     }
 
     /// Runs one statement; with `data`, standard input is what it inserts.
-    async fn send(&self, sql: &str, data: bool, out: &mut impl Write) -> Result<()> {
+    async fn send(&self, sql: &str, data: bool, format: &str, out: &mut impl Write) -> Result<()> {
         let a = &self.args;
         let id = format!("{}-{:08x}", self.session, rand::random::<u32>());
-        let mut uri = format!(
-            "http://{}/?database={}&default_format={}&session_id={}&session_timeout=3600&query_id={id}",
-            a.server,
-            encode(&self.database.lock()),
-            encode(&self.format),
-            self.session
-        );
+        // Under either of these an error may come as a part of a good answer.
+        const PLAIN_ERRORS: &str = "send_progress_in_http_headers=0&http_write_exception_in_output_format=0";
+        let (server, format, session) = (&a.server, encode(format), self.in_session().await?);
+        let mut uri = format!("http://{server}/?default_format={format}&{session}&query_id={id}&{PLAIN_ERRORS}");
         let body = if data {
             uri.push_str(&format!("&query={}", encode(sql)));
             standard_input()
@@ -216,7 +234,15 @@ impl Remote {
         };
         progress.erase();
         let response = response.map_err(|e| self.unreachable(&e))?;
-        let failed = !response.status().is_success();
+        let code =
+            response.headers().get("X-ClickHouse-Exception-Code").and_then(|v| v.to_str().ok()?.parse::<i32>().ok());
+        if code == Some(Code::SessionNotFound as i32) {
+            self.has_session.store(false, Relaxed);
+            return Err(anyhow!(
+                "The statement did not run: the server was started anew, or has waited for an hour, and what SET, USE and temporary tables had made is gone"
+            ));
+        }
+        let failed = code.is_some() || !response.status().is_success();
         let summary = response.headers().get("X-ClickHouse-Summary").and_then(|v| v.to_str().ok()).map(str::to_string);
         let tag = response.headers().get("X-ClickHouse-Exception-Tag").and_then(|v| v.to_str().ok());
         let mut rows = Rows::new(tag.filter(|_| !failed));
@@ -264,10 +290,6 @@ impl Remote {
         if failed {
             return Err(anyhow!("{}", String::from_utf8_lossy(&error).trim_end()));
         }
-        let parsed = parse_statement(sql.as_bytes(), Default::default());
-        if let Ok(StatementKind::Use { database }) = parsed.map(|s| s.kind) {
-            *self.database.lock() = database.value;
-        }
         if self.interactive || a.stats {
             eprintln!("{}", line(started.elapsed().as_secs_f64(), summary.as_deref(), &progress.figures));
         }
@@ -284,13 +306,18 @@ impl Remote {
 
     async fn script(&self, text: &str) -> Result<ExitCode> {
         let mut out = std::io::stdout().lock();
-        for span in olly_query::sql::split_statements(text.as_bytes()) {
+        let mut spans = split_statements(text.as_bytes()).into_iter();
+        while let Some(span) = spans.next() {
             let statement = text.get(span.start as usize..span.end as usize).unwrap_or_default();
-            let data = self.args.query.is_some() && !std::io::stdin().is_terminal() && wants_data(statement);
-            match self.send(statement, data, &mut out).await {
-                // The reader of a pipe went away: that is no error of ours.
+            let data = self.args.query.is_some() && !std::io::stdin().is_terminal() && wants_rows(statement.as_bytes());
+            let is_vertical = text.get(span.end as usize..).is_some_and(|rest| rest.trim_start().starts_with("\\G"));
+            match self.send(statement, data, if is_vertical { "Vertical" } else { &self.format }, &mut out).await {
+                // The reader of a pipe went away: that is no error of ours, unless there was more to do.
                 Err(e) if e.downcast_ref::<std::io::Error>().is_some_and(|e| e.kind() == ErrorKind::BrokenPipe) => {
-                    return Ok(ExitCode::SUCCESS);
+                    return match spans.len() {
+                        0 => Ok(ExitCode::SUCCESS),
+                        left => Err(anyhow!("the output was closed, and {left} of the statements did not run")),
+                    };
                 }
                 result => result?,
             }
@@ -314,21 +341,10 @@ fn standard_input() -> RequestBody {
     BodyExt::boxed_unsync(StreamBody::new(pieces))
 }
 
-/// Whether a statement is an INSERT whose rows are elsewhere: it ends with FORMAT and a name, or with VALUES.
-fn wants_data(statement: &str) -> bool {
-    let mut words = statement.split_whitespace();
-    let first = words.next().unwrap_or_default();
-    let rest: Vec<&str> = words.collect();
-    let is = |at: usize, word: &str| {
-        rest.len().checked_sub(at).and_then(|i| rest.get(i)).is_some_and(|w| w.eq_ignore_ascii_case(word))
-    };
-    first.eq_ignore_ascii_case("insert") && (is(2, "format") || is(1, "values"))
-}
-
 /// Whether the last statement of a text has its `;`, not one inside of a string or comment: then what follows is another.
 fn is_complete(text: &str) -> bool {
-    let count = |text: &str| olly_query::sql::split_statements(text.as_bytes()).len();
-    text.trim_end().ends_with(';') && count(&format!("{text}\nx")) > count(text)
+    let count = |text: &str| split_statements(text.as_bytes()).len();
+    [";", "\\G"].iter().any(|end| text.trim_end().ends_with(end)) && count(&format!("{text}\nx")) > count(text)
 }
 
 /// Ctrl-C, where there is a prompt to go back to; otherwise it ends the program, and with it the query. One that comes
@@ -377,21 +393,22 @@ pub async fn run(args: SqlArgs) -> Result<ExitCode> {
     let query = args.query.clone();
     let interactive = query.is_none() && std::io::stdin().is_terminal();
     let client = Client::builder(TokioExecutor::new()).build_http();
-    let database = Mutex::new(args.database.clone());
-    let remote = Remote { client, database, args, session, format, interactive, bar: true };
-    match query {
+    let remote = Remote { client, args, session, has_session: AtomicBool::new(false), format, interactive, bar: true };
+    let ended = match query {
         Some(query) => remote.script(&query).await,
-        None if interactive => prompt(remote).await,
+        None if interactive => prompt(&remote).await,
         None => {
             let mut text = String::new();
             std::io::stdin().read_to_string(&mut text)?;
             remote.script(&text).await
         }
-    }
+    };
+    remote.end_session().await;
+    ended
 }
 
 /// Statements end with `;`; until then lines are joined. History is kept in the user's home.
-async fn prompt(remote: Remote) -> Result<ExitCode> {
+async fn prompt(remote: &Remote) -> Result<ExitCode> {
     let mut editor = rustyline::DefaultEditor::new()?;
     let history = std::env::var_os("HOME").map(|h| std::path::PathBuf::from(h).join(".ollystack_history"));
     if let Some(path) = &history {
@@ -399,7 +416,7 @@ async fn prompt(remote: Remote) -> Result<ExitCode> {
         let _ = editor.load_history(path);
     }
     // A server that is not there, or does not let us in, is told of before the first question.
-    let version = remote.version().await?;
+    let version = remote.ask("SELECT version()", &remote.in_session().await?).await?;
     let server = &remote.args.server;
     eprintln!(
         "Connected to {server}, which speaks as ClickHouse {version}. Statements end with `;`, Ctrl-D leaves, `help` helps."

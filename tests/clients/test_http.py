@@ -212,7 +212,7 @@ def test_values_larger_than_sql_may_be(db):
 
 def test_blank_data_is_no_statement(db):
     db.query("CREATE TABLE s (s String) ENGINE = MergeTree ORDER BY s")
-    for sql in ("INSERT INTO s FORMAT TSV\n", "INSERT INTO s FORMAT TSV", "INSERT INTO s VALUES", "INSERT INTO s"):
+    for sql in ("INSERT INTO s FORMAT TSV\n", "INSERT INTO s FORMAT TSV", "INSERT INTO s VALUES"):
         db.query(sql)
         db.query(sql, body="")
         assert db.query("SELECT * FROM s") == "", sql

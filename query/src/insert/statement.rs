@@ -268,7 +268,7 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
         Ok(Outcome::Insert(Pending { columns: columns.clone(), table: Some(Arc::clone(&named)), format, inline, sink }))
     };
     match &insert.source {
-        InsertSource::External | InsertSource::Infile { .. } => pending(None, writer),
+        InsertSource::Infile { .. } => pending(None, writer),
         InsertSource::Values { data } => {
             let text = data.text(sql);
             if !cut && has_no_rows(text) {

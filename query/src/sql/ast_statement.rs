@@ -188,8 +188,6 @@ pub enum InsertSource {
         compression: Option<Vec<u8>>,
         format: Option<Ident>,
     },
-    /// The text ended after the table: data and format come by the protocol.
-    External,
 }
 
 /// `OPTIMIZE TABLE t [ON CLUSTER c] [PARTITION p] [DRY RUN PARTS '…', …] [FINAL] [DEDUPLICATE [BY …]] [CLEANUP]`

@@ -31,7 +31,7 @@ pub use parser::{
 };
 pub(crate) use secrets::shown_arguments;
 pub use secrets::{error_without_secrets, without_secrets};
-pub use split::split_statements;
+pub use split::{split_statements, wants_rows};
 
 #[cfg(test)]
 mod tests;

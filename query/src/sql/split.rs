@@ -1,50 +1,84 @@
-//! Where the statements of a script end, by its tokens alone.
+//! Where the statements of a script end: by its tokens, but for the data of an INSERT, which is no SQL.
 
-use super::ast::Span;
-use super::lexer::{Lexer, Token, TokenKind};
+use super::ast::{InsertSource, Span, StatementKind};
+use super::lexer::{Lexer, TokenKind};
+use super::{ParseOptions, parse_statement};
+use olly_types::Code;
+use std::collections::HashMap;
 
 /// Splits a text into its statements: byte ranges without the `;`. Strings and comments are respected; the data of
-/// `INSERT … VALUES` goes to the next `;` outside of strings, that of `INSERT … FORMAT` to the next blank line or the end.
+/// `INSERT … VALUES` goes to the next `;` outside of strings, that of `INSERT … FORMAT` to the next blank line or the end, unless a
+/// `;` stands in its place.
 pub fn split_statements(sql: &[u8]) -> Vec<Span> {
     let mut out = Vec::new();
     let mut lexer = Lexer::new(sql, 0, 0);
-    let mut first: Option<Token> = None;
-    let mut last = 0;
-    let mut words: Vec<&[u8]> = Vec::new();
+    let mut statement: Option<Span> = None;
     loop {
         let t = lexer.next_token();
-        let is_end = t.kind == TokenKind::End || (t.kind == TokenKind::ErrUnclosedComment && first.is_none());
-        if is_end || matches!(t.kind, TokenKind::Semicolon | TokenKind::VerticalDelimiter) {
-            if let Some(f) = first.take() {
-                out.push(Span::new(f.start as usize, last));
-            }
-            words.clear();
-            if is_end {
-                return out;
-            }
-            continue;
+        let (start, end) = (t.start as usize, t.end as usize);
+        match (t.kind, statement) {
+            (TokenKind::End, _) => return out.into_iter().chain(statement).collect(),
+            (TokenKind::Semicolon | TokenKind::VerticalDelimiter, _) => out.extend(statement.take()),
+            (_, Some(before)) => statement = Some(Span::new(before.start as usize, end)),
+            (_, None) => match sql.get(start..).and_then(with_data) {
+                Some(bytes) => {
+                    out.push(Span::new(start, start + bytes));
+                    lexer = Lexer::new(sql, start + bytes, 0);
+                }
+                None => statement = Some(Span::new(start, end)),
+            },
         }
-        first.get_or_insert(t);
-        last = t.end as usize;
-        let text = sql.get(t.start as usize..t.end as usize).unwrap_or_default();
-        let is_insert = words.first().is_some_and(|w| w.eq_ignore_ascii_case(b"INSERT"));
-        let after_format = is_insert && words.last().is_some_and(|w| w.eq_ignore_ascii_case(b"FORMAT"));
-        if after_format && t.kind == TokenKind::BareWord && !text.eq_ignore_ascii_case(b"VALUES") {
-            let rest = sql.get(last..).unwrap_or_default();
-            let end = memchr::memmem::find(rest, b"\n\n").map_or(sql.len(), |n| last + n);
-            let start = first.take().map_or(last, |f| f.start as usize);
-            let only_blank =
-                sql.get(last..end).unwrap_or_default().iter().all(|c| c.is_ascii_whitespace() || *c == b';');
-            out.push(Span::new(start, if only_blank { last } else { end }));
-            words.clear();
-            lexer = Lexer::new(sql, end, 0);
-            continue;
+    }
+}
+
+/// Whether one of these statements is an INSERT whose rows are elsewhere: none follow its FORMAT or VALUES.
+pub fn wants_rows(statement: &[u8]) -> bool {
+    match source_of(statement) {
+        Some(InsertSource::Format { data, .. } | InsertSource::Values { data }) => {
+            data.text(statement).trim_ascii().is_empty()
         }
-        if words.len() < 4096 || after_format {
-            words.push(if t.kind == TokenKind::BareWord { text } else { b"" });
+        _ => false,
+    }
+}
+
+/// The bytes of the `INSERT … FORMAT` that a text begins with, and of its data.
+fn with_data(text: &[u8]) -> Option<usize> {
+    let InsertSource::Format { data, .. } = source_of(text)? else { return None };
+    let head = text.get(..data.start as usize)?.trim_ascii_end();
+    if let Some(ended) = head.strip_suffix(b";") {
+        return Some(ended.len());
+    }
+    let rest = text.get(head.len()..)?;
+    let data = rest.get(..memchr::memmem::find(rest, b"\n\n").unwrap_or(rest.len()))?;
+    let is_blank = data.iter().all(|c| c.is_ascii_whitespace() || *c == b';');
+    Some(head.len() + if is_blank { 0 } else { data.len() })
+}
+
+/// Where the INSERT that a text begins with has its rows. The parser stops before them.
+fn source_of(text: &[u8]) -> Option<InsertSource> {
+    if !text.get(..6)?.eq_ignore_ascii_case(b"INSERT") {
+        return None;
+    }
+    let parsed = match parse_statement(text, ParseOptions::default()) {
+        Err(e) if e.error_code() == Code::UnknownQueryParameter => {
+            parse_statement(text, ParseOptions { identifiers: Some(&placeholders(text)), ..ParseOptions::default() })
         }
-        if words.len() > 2 && !is_insert {
-            words.truncate(1);
+        parsed => parsed,
+    };
+    if let StatementKind::Insert(insert) = parsed.ok()?.kind { Some(insert.source) } else { None }
+}
+
+/// Any values for the parameters in a statement: the session has the true ones.
+fn placeholders(text: &[u8]) -> HashMap<String, String> {
+    let (mut lexer, mut names, mut is_name) = (Lexer::new(text, 0, 0), HashMap::new(), false);
+    loop {
+        let t = lexer.next_token();
+        if matches!(t.kind, TokenKind::End | TokenKind::Semicolon) {
+            return names;
         }
+        if let Some(name) = text.get(t.start as usize..t.end as usize).filter(|_| is_name) {
+            names.insert(String::from_utf8_lossy(name).into_owned(), "name".to_string());
+        }
+        is_name = t.kind == TokenKind::LBrace;
     }
 }

@@ -168,6 +168,25 @@ fn splitting() {
 }
 
 #[test]
+fn what_takes_rows_in_a_script() {
+    for (first, wants) in [
+        ("INSERT INTO t(a)VALUES", true),
+        ("INSERT INTO {t:Identifier} (format)FORMAT CSV", true),
+        ("INSERT INTO db.values FORMAT CSV SETTINGS format_csv_delimiter = ';', a = -1", true),
+        ("INSERT INTO t SELECT * FROM input('format String') WHERE format != '' FORMAT `TSV`", true),
+        ("INSERT INTO t FORMAT CSV SETTINGS format_csv_delimiter = {d:String}", true),
+        ("INSERT INTO t SELECT format FROM f", false),
+        ("INSERT INTO t FROM INFILE 'x' FORMAT CSV", false),
+        ("INSERT INTO t VALUES (1)", false),
+    ] {
+        let script = format!("{first}; SELECT 2; /* open");
+        let parts: Vec<&[u8]> = split_statements(script.as_bytes()).iter().map(|s| s.text(script.as_bytes())).collect();
+        assert_eq!(parts, [first.as_bytes(), b"SELECT 2", b"/* open"], "{first}");
+        assert_eq!(wants_rows(first.as_bytes()), wants, "{first}");
+    }
+}
+
+#[test]
 fn formatting_is_chdbs() {
     let mut wrong = Vec::new();
     let mut n = 0;

@@ -224,9 +224,7 @@ impl Writer {
                 self.push("FORMAT ");
                 self.ident(name);
             }
-            InsertSource::External | InsertSource::Infile { format: None, .. } => {
-                self.out.truncate(self.out.trim_end().len())
-            }
+            InsertSource::Infile { format: None, .. } => self.out.truncate(self.out.trim_end().len()),
         }
     }
 

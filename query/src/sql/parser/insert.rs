@@ -30,25 +30,13 @@ impl Parser<'_> {
                 InsertTarget::Table(self.table_name()?)
             }
         };
-        let mut insert = Insert {
-            target,
-            columns: InsertColumns::All,
-            partition_by: None,
-            settings: Vec::new(),
-            source: InsertSource::External,
-            through: None,
-        };
-        if self.kw("PARTITION BY") {
-            insert.partition_by = Some(self.expr()?);
-        }
-        if self.at(TokenKind::LParen) && !self.at_subquery_at(1) {
-            insert.columns = self.insert_columns()?;
-        }
-        if self.kw("SETTINGS") {
-            insert.settings = self.settings_list()?;
-        }
+        let partition_by = if self.kw("PARTITION BY") { Some(self.expr()?) } else { None };
+        let has_columns = self.at(TokenKind::LParen) && !self.at_subquery_at(1);
+        let columns = if has_columns { self.insert_columns()? } else { InsertColumns::All };
+        let mut settings = if self.kw("SETTINGS") { self.settings_list()? } else { Vec::new() };
         let from = self.pos;
-        insert.source = self.insert_source(&mut insert.settings)?;
+        let source = self.insert_source(&mut settings)?;
+        let mut insert = Insert { target, columns, partition_by, settings, source, through: None };
         // `SELECT … FROM input('…') FORMAT f` and data, which goes through the query.
         if let InsertSource::Query(query) = &insert.source
             && self.at_words("FORMAT")
@@ -152,9 +140,6 @@ impl Parser<'_> {
         self.note("FORMAT");
         self.note("SELECT");
         self.note("WITH");
-        if matches!(self.peek().kind, TokenKind::End | TokenKind::Semicolon) {
-            return Ok(InsertSource::External);
-        }
         Err(None)
     }
 
