@@ -12,8 +12,8 @@ use arrow::datatypes::{DataType, Schema, SchemaRef};
 use arrow::error::ArrowError;
 use datafusion::common::Result as DfResult;
 use olly_types::batch::{
-    has_dictionary, shares_bytes, spread_bytes, trimmed, value_bytes, with_distinct_buffers, with_distinct_values,
-    with_short_dictionaries,
+    has_dictionary, names_many_buffers, shares_bytes, spread_bytes, trimmed, value_bytes, with_distinct_buffers,
+    with_distinct_values, with_few_buffers, with_short_dictionaries,
 };
 use std::sync::Arc;
 
@@ -39,8 +39,11 @@ pub(super) fn has_dictionaries(schema: &Schema) -> bool {
 }
 
 /// The batch without dictionaries of far more values than it has rows: those of a whole part, or of all batches that it was put
-/// together with.
-pub(crate) fn shortened(batch: RecordBatch) -> DfResult<RecordBatch> {
+/// together with. Nor does it name a buffer once for each of these.
+pub(crate) fn shortened(mut batch: RecordBatch) -> DfResult<RecordBatch> {
+    if batch.columns().iter().any(|column| names_many_buffers(column.as_ref())) {
+        batch = changed(&batch, batch.schema_ref(), |column, _| with_few_buffers(column).map_err(internal))?;
+    }
     if !has_dictionaries(batch.schema_ref()) {
         return Ok(batch);
     }

@@ -319,6 +319,7 @@ impl TableProvider for ScanTable {
         if pulls.is_empty() {
             pulls.push(Box::new(|| Ok(None)));
         }
+        let is_as_stored = merged.is_none();
         if let Some(merged) = merged {
             let (rows, is_numbered) = (request.batch_rows, numbered.is_wanted());
             pulls = match <[Pull; 1]>::try_from(pulls) {
@@ -336,7 +337,7 @@ impl TableProvider for ScanTable {
         let label = describe(&self.label, &request, &plan, &self.snapshot.0);
         let mut source = SourceExec::new(label, whole, pulls, Some(plan.rows), false);
         // Of few rows the order shows which one is taken of several that are equal.
-        if !ordered && !numbered.is_wanted() && request.limit.is_none() && is_large {
+        if !ordered && !numbered.is_wanted() && request.limit.is_none() && is_large && is_as_stored {
             source.scan = Some(Scanned { snapshot: Arc::clone(&self.snapshot.0), request, reading });
         }
         Ok(Arc::new(source))

@@ -7,7 +7,7 @@ use super::lower::{Key, Lower};
 use super::text_numbers::TextNumbers;
 use super::udf::{df_column, df_expr, to_df};
 use super::{Col, ColId, Join, Plan};
-use crate::expr::Expr;
+use crate::expr::{Expr, ExprKind};
 use arrow::array::{Array, ArrayRef, AsArray, PrimitiveArray, UInt64Array};
 use arrow::buffer::NullBuffer;
 use arrow::datatypes::{self as at, DataType, Field, FieldRef};
@@ -15,6 +15,7 @@ use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::logical_expr::{
     ColumnarValue, Expr as DfExpr, ReturnFieldArgs, ScalarFunctionArgs, ScalarUDF, ScalarUDFImpl, Signature, Volatility,
 };
+use olly_types::batch::has_dictionary;
 use olly_types::{Code, Error, Result, Type};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -241,7 +242,12 @@ impl Lower<'_> {
 
 /// How many distinct values an expression over a plan's rows has at most, where that is known.
 fn distinct_of(plan: &Plan, e: &Expr) -> Option<u64> {
-    if !e.deterministic() {
+    // What is looked up brings the dictionary of all that could be found, and a dictionary's values get numbers whether rows have them or not.
+    let mut has_others = false;
+    e.visit(&mut |part| {
+        has_others |= matches!(part.kind, ExprKind::Lookup { .. }) && has_dictionary(&part.ty.carrier())
+    });
+    if has_others || !e.deterministic() {
         return None;
     }
     e.columns().into_iter().try_fold(1u64, |all, id| all.checked_mul(distinct(plan, id)?))

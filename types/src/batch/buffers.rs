@@ -2,9 +2,14 @@
 //!
 //! Invariant: no text is copied.
 
-use arrow::array::{Array, BinaryViewArray};
+use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, make_array};
 use arrow::buffer::Buffer;
+use arrow::datatypes::DataType;
 use arrow::error::ArrowError;
+use std::sync::Arc;
+
+/// Beyond so many buffers, to find the equal ones costs less than to pass all on.
+const MANY: usize = 256;
 
 fn address(buffer: &Buffer) -> (*const u8, usize) {
     (buffer.as_ptr(), buffer.len())
@@ -39,4 +44,31 @@ pub fn with_distinct_buffers(texts: &BinaryViewArray) -> Result<BinaryViewArray,
     let views: Vec<u128> = texts.views().iter().map(moved).collect();
     let buffers: Vec<Buffer> = distinct.into_iter().cloned().collect();
     BinaryViewArray::try_new(views.into(), buffers, texts.nulls().cloned())
+}
+
+/// Whether texts in a carrier, however deep, name more than [`MANY`] buffers.
+pub fn names_many_buffers(array: &dyn Array) -> bool {
+    match array.data_type() {
+        DataType::BinaryView => array.as_binary_view().data_buffers().len() > MANY,
+        DataType::Dictionary(..) => names_many_buffers(array.as_any_dictionary().values().as_ref()),
+        DataType::List(_) => names_many_buffers(array.as_list::<i32>().values().as_ref()),
+        DataType::Map(..) => names_many_buffers(array.as_map().entries()),
+        DataType::Struct(_) => array.as_struct().columns().iter().any(|part| names_many_buffers(part.as_ref())),
+        _ => false,
+    }
+}
+
+/// The carrier with such texts [`with_distinct_buffers`]. Each batch that is cut from an array names all its buffers, and so their
+/// number would multiply wherever batches are put together again.
+pub fn with_few_buffers(array: &ArrayRef) -> Result<ArrayRef, ArrowError> {
+    if !names_many_buffers(array.as_ref()) {
+        return Ok(Arc::clone(array));
+    }
+    if let Some(texts) = array.as_binary_view_opt() {
+        return Ok(Arc::new(with_distinct_buffers(texts)?));
+    }
+    let data = array.to_data();
+    let children = data.child_data().iter().map(|child| Ok(with_few_buffers(&make_array(child.clone()))?.to_data()));
+    let children = children.collect::<Result<_, ArrowError>>()?;
+    data.into_builder().child_data(children).build().map(make_array)
 }

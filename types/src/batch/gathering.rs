@@ -7,6 +7,7 @@
 //!
 //! Invariant: the rows stay the same, and no text is copied for each row that has it.
 
+use super::buffers::with_few_buffers;
 use super::dictionary::encoded;
 use super::stored::invalid;
 use crate::error::{Code, Error, Result};
@@ -70,7 +71,7 @@ pub fn with_distinct_values(array: &ArrayRef) -> Result<ArrayRef> {
 
 /// Carriers of one type, at least one, behind each other: as Arrow's `concat`, with each value once in each dictionary.
 pub fn concatenated(parts: &[&dyn Array]) -> Result<ArrayRef> {
-    with_distinct_values(&arrow::compute::concat(parts).map_err(not_joined)?)
+    without_repeats(&arrow::compute::concat(parts).map_err(not_joined)?)
 }
 
 /// The same of parts that are given up before the keys into the merged dictionaries are made: the rows are there twice at most.
@@ -78,15 +79,20 @@ pub fn into_concatenated(parts: Vec<ArrayRef>) -> Result<ArrayRef> {
     let whole =
         arrow::compute::concat(&parts.iter().map(AsRef::as_ref).collect::<Vec<&dyn Array>>()).map_err(not_joined)?;
     drop(parts);
-    with_distinct_values(&whole)
+    without_repeats(&whole)
 }
 
 /// The same of each column of some batches.
 pub fn concatenated_batches(schema: &SchemaRef, batches: &[RecordBatch]) -> Result<RecordBatch> {
     let whole = arrow::compute::concat_batches(schema, batches).map_err(not_joined)?;
-    let columns = whole.columns().iter().map(with_distinct_values).collect::<Result<Vec<_>>>()?;
+    let columns = whole.columns().iter().map(without_repeats).collect::<Result<Vec<_>>>()?;
     let options = RecordBatchOptions::new().with_row_count(Some(whole.num_rows()));
     RecordBatch::try_new_with_options(Arc::clone(schema), columns, &options).map_err(not_joined)
+}
+
+/// What was put together, without the values of dictionaries and the buffers that its parts had in common.
+fn without_repeats(whole: &ArrayRef) -> Result<ArrayRef> {
+    with_few_buffers(&with_distinct_values(whole)?).map_err(not_joined)
 }
 
 fn not_joined(e: ArrowError) -> Error {
@@ -138,6 +144,20 @@ mod tests {
     use super::*;
     use crate::value::array_of;
     use crate::{Type, Value};
+
+    #[test]
+    fn buffers_do_not_multiply_where_rows_are_put_together_again_and_again() {
+        let text = Value::bytes(b"a text that is longer than a view");
+        for (ty, value) in [(Type::String, text.clone()), (Type::array(Type::String), Value::Array(vec![text].into()))]
+        {
+            let mut whole = array_of(&vec![value.clone(); 100], &ty).unwrap();
+            for _ in 0..3 {
+                whole = into_concatenated((0..100).map(|row| whole.slice(row, 1)).collect()).unwrap();
+                assert!(!crate::batch::names_many_buffers(whole.as_ref()), "{ty}");
+            }
+            assert_eq!(crate::value::value_at(&whole, 99, &ty).unwrap(), value);
+        }
+    }
 
     fn longest_dictionary(data: &arrow::array::ArrayData) -> usize {
         match data.data_type() {

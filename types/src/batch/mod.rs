@@ -25,7 +25,7 @@ mod sizes;
 mod stored;
 mod texts;
 
-pub use buffers::{shares_bytes, with_distinct_buffers};
+pub use buffers::{names_many_buffers, shares_bytes, with_distinct_buffers, with_few_buffers};
 pub use defaults::stored_defaults;
 pub use dictionary::dictionary_of;
 pub use gathering::{
