@@ -312,6 +312,7 @@ pub(super) fn definition(
         }
     }
     schema.columns = columns;
+    crate::insert::settle_routing(env, &mut schema);
     if !env.is_copying_definition {
         super::table_settings::check_granule_bytes(&schema)?;
     }

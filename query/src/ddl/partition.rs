@@ -407,9 +407,11 @@ fn copied(
         How::Move => None,
         // Where one group has all that is replaced it gets all that comes, and one command does it.
         _ if into.fold.is_none() => gone.only_group(),
-        // Rows that are folded stay in the groups of their keys, unless views bring all others to one.
+        // Rows that are folded go to the groups of their keys, unless one has all others.
         _ => crate::insert::home_of(env, into, !env.shared.catalog.views_of(&into.database, &into.name).is_empty()),
     };
+    // Their own table may have kept them in one.
+    let is_routed = how != How::Move && into.fold.is_some() && home.is_none() && !into.routing.is_empty();
     let Placed { bound, stored, .. } = with_binder(env, |b| b.copied(from, &source.values, &now))?;
     let mut staged = Staged::new(env, &now, &stored);
     let mut left = Changes::new(env, from, source.by_id.as_ref())?;
@@ -421,8 +423,17 @@ fn copied(
         if let Some(column) = arrival.and_then(|at| columns.get_mut(at)) {
             *column = crate::insert::arriving(env.shared.clock.now(), meant.num_rows());
         }
-        for (group, rows) in by_group(&meant, &columns)? {
-            staged.add(home.unwrap_or(group), rows)?;
+        let groups = if is_routed {
+            let named: Vec<_> = stored.iter().copied().zip(columns.iter().cloned()).collect();
+            let place = (env.session.tenant.tenant, env.shared.catalog.data_groups());
+            crate::insert::by_routing(&now, place, &named, meant.num_rows())?
+        } else {
+            by_group(&meant)?
+        };
+        for (group, rows) in groups {
+            let rows = UInt32Array::from(rows);
+            let take = |c: &ArrayRef| metered::take(c, &rows).map_err(crate::expr::internal);
+            staged.add(home.unwrap_or(group), columns.iter().map(take).collect::<Result<_>>()?)?;
         }
         if how == How::Move {
             left.add(&meant.project(&[0]).map_err(crate::expr::internal)?)?;
@@ -443,18 +454,13 @@ fn copied(
     staged.replace(gone.taken())
 }
 
-/// Columns of a batch's rows, by the groups in which those are: there they have their copies, too.
-fn by_group(batch: &RecordBatch, columns: &[ArrayRef]) -> Result<BTreeMap<GroupId, Vec<ArrayRef>>> {
+/// A batch's rows, by the groups in which they are.
+fn by_group(batch: &RecordBatch) -> Result<BTreeMap<GroupId, Vec<u32>>> {
     let mut rows: BTreeMap<GroupId, Vec<u32>> = BTreeMap::new();
     for (row, bytes) in places(batch)?.iter().enumerate() {
         if let Some(place) = bytes.and_then(Place::from_bytes) {
             rows.entry(place.part.group).or_default().push(row as u32);
         }
     }
-    let taken = rows.into_iter().map(|(group, rows)| {
-        let rows = UInt32Array::from(rows);
-        let take = |c: &ArrayRef| metered::take(c, &rows).map_err(crate::expr::internal);
-        Ok((group, columns.iter().map(take).collect::<Result<_>>()?))
-    });
-    taken.collect()
+    Ok(rows)
 }

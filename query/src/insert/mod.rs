@@ -29,6 +29,7 @@ pub(crate) use input::INPUT;
 pub use made::partitions_of;
 pub(crate) use nested::structure as nested_of;
 pub use otlp::completing;
+pub(crate) use routing::{by_routing, settle_routing};
 pub(crate) use statement::with_computed;
 pub use statement::{Pending, statement};
 pub(crate) use structure::{add_external, with_defaults};

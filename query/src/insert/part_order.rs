@@ -15,8 +15,7 @@ pub(super) const SMALL: usize = 65_536;
 
 /// Whether the rows of a block of this table keep their order.
 pub(crate) fn is_small(schema: &TableSchema, rows: usize) -> bool {
-    // Tables of telemetry keep a trace, a series, a resource together.
-    rows < SMALL && schema.engine.is_merge_tree() && schema.routing == schema.sort_key
+    rows < SMALL && schema.engine.is_merge_tree() && !super::routing::is_routed_apart(schema)
 }
 
 /// The rows in that order.

@@ -3,11 +3,47 @@
 //! Invariant: a row has the same hash whether it came by SQL or by OTLP ([`route::routing_key`] says of which bytes), so that
 //! a series, a trace or a resource has one group.
 
+use crate::exec::QueryEnv;
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, DictionaryArray};
 use arrow::datatypes::{DataType, Float32Type, Float64Type, UInt32Type};
 use olly_types::hash::content_hash;
+use olly_types::schema::TableSchema;
 use olly_types::value::value_at;
-use olly_types::{Code, Error, Result, TenantId, Type, Value, route};
+use olly_types::{Code, ColumnId, Error, GroupId, Result, TenantId, Type, Value, route};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// Takes the routing from a new table that folds rows by keys which may be drawn anew (`DEFAULT now()`), so that it lies in one group for
+/// good: else a retry would bring its rows to groups that do not know it.
+pub(crate) fn settle_routing(env: &QueryEnv, table: &mut TableSchema) {
+    if table.fold.is_some() && !super::ids::drawn_for_keys(env, table).is_empty() {
+        table.routing.clear();
+    }
+}
+
+/// Whether a table has a routing of its own, as those of telemetry have: they keep a trace, a series, a resource together.
+pub(super) fn is_routed_apart(table: &TableSchema) -> bool {
+    !table.routing.is_empty() && table.routing != table.sort_key
+}
+
+/// The places of some complete rows, by the groups that their routing columns choose.
+pub(crate) fn by_routing(
+    table: &TableSchema,
+    (tenant, groups): (TenantId, u32),
+    columns: &[(ColumnId, ArrayRef)],
+    rows: usize,
+) -> Result<BTreeMap<GroupId, Vec<u32>>> {
+    let typed = |id: &ColumnId| {
+        Some((table.column(*id)?.ty.clone(), Arc::clone(&columns.iter().find(|(own, _)| own == id)?.1)))
+    };
+    let routing: Option<Vec<_>> = table.routing.iter().map(typed).collect();
+    let routing = routing.ok_or_else(|| Error::new(Code::LogicalError, "a routing column is not stored"))?;
+    let mut places: BTreeMap<GroupId, Vec<u32>> = BTreeMap::new();
+    for (i, hash) in routing_hashes(tenant, &routing, rows)?.into_iter().enumerate() {
+        places.entry(route::group_of(hash, groups)).or_default().push(i as u32);
+    }
+    Ok(places)
+}
 
 /// One hash per row, of carriers of the routing columns.
 pub fn routing_hashes(tenant: TenantId, columns: &[(Type, ArrayRef)], rows: usize) -> Result<Vec<u64>> {

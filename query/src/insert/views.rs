@@ -5,7 +5,6 @@
 //! already is not given in again.
 
 use super::complete::Completer;
-use super::ids::drawn_for_keys;
 use super::part_order::{is_small, sorted};
 use super::partitions::{Touched, check_keys};
 use super::write::stored;
@@ -21,7 +20,7 @@ use olly_types::batch::{Batch, BatchColumn, LEAST_ROW_WEIGHT, MOST_ROWS, to_carr
 use olly_types::command::Section;
 use olly_types::hash::hash64;
 use olly_types::port::{CatalogView, WriteBlock};
-use olly_types::schema::{ColumnDef, DefaultKind, Engine as Storage, TableRef, TableSchema};
+use olly_types::schema::{ColumnDef, DefaultKind, Engine as Storage, Folding, TableRef, TableSchema};
 use olly_types::{Code, ColumnId, Error, GroupId, Result, TableId, limits, route};
 use std::collections::HashSet;
 use std::rc::Rc;
@@ -101,8 +100,7 @@ pub(super) fn are_followed(catalog: &dyn CatalogView, blocks: &[WriteBlock]) -> 
 
 /// The one group for all rows of this table, where it needs one. Rows of views stay in their block, so equal keys of a table that
 /// folds or groups rows meet only if all tables that views tie to it are written to one group; and the order of rows, by which a Join table
-/// knows the first or the last of a key, is kept only within a group. Keys that are drawn anew (`DEFAULT now()`) would send the
-/// rows of a retry to groups that do not know them.
+/// knows the first or the last of a key, is kept only within a group.
 pub(crate) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) -> Option<GroupId> {
     if !followed && table.fold.is_none() && table.grouped_mark.is_none() && !table.engine.keeps_order() {
         return None;
@@ -110,14 +108,15 @@ pub(crate) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) 
     let tenant = env.session.tenant.tenant;
     let of_tenant = route::group_of(hash64(&tenant.0.to_le_bytes(), 0), env.shared.catalog.data_groups());
     if table.fold.is_some() {
-        if followed || !sources_of(env, table).is_empty() {
+        // See [`super::settle_routing`]. A version behind the key was never a part of the routing.
+        let versions = usize::from(table.engine.folding() == Some(Folding::VersionedCollapsing));
+        let is_unrouted = table.routing.is_empty() && table.sort_key.len() > versions;
+        if followed || is_unrouted || !sources_of(env, table).is_empty() {
             return Some(of_tenant);
         }
         // Rows that are spread by their keys already must be met there by later ones.
         let is_empty = || env.shared.snapshots.totals(tenant, table.id).is_some_and(|(rows, _)| rows == 0);
-        if table.grouped_mark.is_none() && drawn_for_keys(env, table).is_empty() {
-            return None;
-        }
+        table.grouped_mark?;
         return if is_empty() { Some(of_tenant) } else { env.shared.snapshots.only_group(tenant, table.id) };
     }
     let reached = reached_from(env, table);

@@ -3,7 +3,7 @@
 use super::complete::Completer;
 use super::ids::{BlockId, Ids, PIECE_BYTES, of_cancelled};
 use super::partitions::{Touched, check_keys};
-use super::routing::routing_hashes;
+use super::routing::{by_routing, is_routed_apart};
 use super::temporary::Added;
 use super::views::Followers;
 use crate::engine::{BlockSink, Given};
@@ -49,10 +49,9 @@ impl Spread {
     fn of(schema: &TableSchema, followed: bool) -> Spread {
         if !followed && schema.engine.keeps_order() {
             Spread::Table
-        } else if followed && schema.routing == schema.sort_key {
+        } else if followed && !is_routed_apart(schema) {
             Spread::Whole
         } else {
-            // Tables of telemetry keep a trace, a series, a resource together.
             Spread::Rows
         }
     }
@@ -81,19 +80,14 @@ fn blocks_of(
     place: Place,
 ) -> Result<Vec<WriteBlock>> {
     let Place { tenant, groups, seed, spread, home, arrival } = place;
-    let column = |id: &ColumnId| columns.iter().find(|(c, _)| c == id).map(|(_, a)| Arc::clone(a));
     let type_of = |id: ColumnId| type_of(schema, id);
-    let mut routing: Vec<(Type, ArrayRef)> = Vec::with_capacity(schema.routing.len());
     // Tables whose merges fold rows have equal keys in one group, however many rows come with them.
     let small = super::part_order::is_small(schema, rows) && schema.fold.is_none();
     let is_drawn = block.is_some_and(|block| block.has_drawn_keys) && schema.fold.is_none();
-    let by_keys = spread == Spread::Rows && !small && home.is_none() && !is_drawn;
-    for id in schema.routing.iter().filter(|_| by_keys) {
-        let array = column(id).ok_or_else(|| Error::new(Code::LogicalError, "a routing column is not stored"))?;
-        routing.push((type_of(*id)?, array));
-    }
-    let mut by_group: BTreeMap<GroupId, Vec<u32>> = BTreeMap::new();
-    if routing.is_empty() {
+    let by_keys = spread == Spread::Rows && !small && home.is_none() && !is_drawn && !schema.routing.is_empty();
+    let by_group = if by_keys {
+        by_routing(schema, (tenant, groups), columns, rows)?
+    } else {
         // Without a key any rows may cancel each other, which they do within a group.
         let folds_all = schema.fold.is_some() && schema.routing.is_empty();
         let hash = match block {
@@ -101,12 +95,8 @@ fn blocks_of(
             Some(block) => block.hash as u64,
             None => seed,
         };
-        by_group.insert(home.unwrap_or(route::group_of(hash, groups)), (0..rows as u32).collect());
-    } else {
-        for (i, hash) in routing_hashes(tenant, &routing, rows)?.into_iter().enumerate() {
-            by_group.entry(route::group_of(hash, groups)).or_default().push(i as u32);
-        }
-    }
+        BTreeMap::from([(home.unwrap_or(route::group_of(hash, groups)), (0..rows as u32).collect())])
+    };
     let mut out = Vec::new();
     for (group, picks) in by_group {
         let picks = UInt32Array::from(picks);
@@ -304,7 +294,7 @@ impl Writer {
         let spread = Spread::of(&schema, followed);
         // Tables of telemetry keep their own routing, and those of a session are in no group. One that folds rows may have its version
         // behind the key.
-        let may_be_tied = !temporary && (schema.routing == schema.sort_key || schema.fold.is_some());
+        let may_be_tied = !temporary && (!is_routed_apart(&schema) || schema.fold.is_some());
         let home = if may_be_tied { super::views::home_of(&env, &schema, followed) } else { None };
         let temporary = (temporary && schema.engine.has_rows()).then(|| Added::new(&env));
         let completer = Completer::behind(&env, completing, schema)?;
