@@ -20,6 +20,7 @@ from lib.kept import Kept
 from lib.lives import Life
 from lib.server import TARGET, QueryError
 from lib.stored import held
+from lib.wait import until
 
 LIVES = int(os.environ.get("OLLY_LIVES", 60))
 
@@ -210,6 +211,15 @@ def test_a_dictionary_has_nothing_of_the_database_of_who_loads_it(ask, server):
         server.query("DROP TABLE default.only_in_default", check_table_dependencies=0)
 
 
+def test_an_added_column_outlives_the_values_that_it_is_computed_of(db):
+    """As in ClickHouse, whose merge stores it before the TTL takes these."""
+    db.query("CREATE TABLE t (at DateTime, body String TTL at + INTERVAL 1 DAY) ENGINE = MergeTree ORDER BY ()")
+    db.query("INSERT INTO t VALUES (now(), 'status=500')")
+    db.query("ALTER TABLE t ADD COLUMN status String DEFAULT extract(body, '=(.*)')")
+    db.query("ALTER TABLE t MODIFY COLUMN body String TTL at - INTERVAL 1 DAY")
+    assert db.rows("SELECT body, status FROM t") == [["", "500"]]
+
+
 def test_a_ttl_keeps_no_call_of_a_function_that_may_be_replaced(ask):
     ask("CREATE OR REPLACE FUNCTION a_day_later AS p -> p.began + INTERVAL 1 DAY")
     _, error = ask("CREATE TABLE t (x Tuple(began DateTime, n UInt8)) ENGINE = MergeTree ORDER BY () TTL a_day_later(x)")
@@ -233,6 +243,21 @@ def test_a_query_sees_one_load_of_a_dictionary(ask, server):
             server.query(change, database=DATABASE)
     assert done.result() == "old\t1\told\n"
     assert server.query("SELECT dictGet('d', 'v', 1)", database=DATABASE) == "new\n"
+
+
+def test_the_old_rows_of_a_dictionary_serve_while_one_query_loads_it(ask, server):
+    with held_file(server, "loaded.csv"):
+        pass
+    source = "SELECT k, 1 AS v FROM file(''loaded.csv'', CSV, ''k UInt64'')"
+    ask(f"CREATE DICTIONARY d (k UInt64, v UInt8) PRIMARY KEY k SOURCE(CLICKHOUSE(QUERY '{source}')) LAYOUT(HASHED()) LIFETIME(1)")
+    question = f"SELECT dictGet('{DATABASE}.d', 'v', 1)"
+    assert server.query(question) == "1\n"
+    until(lambda: server.query("SELECT now() > last_successful_update_time + 1 FROM system.dictionaries WHERE database = currentDatabase()", database=DATABASE) == "1\n")
+    with ThreadPoolExecutor(1) as pool, held_file(server, "loaded.csv") as opened:
+        loading = pool.submit(server.query, question)
+        opened()
+        assert server.query(question, max_execution_time=10) == "1\n" and not loading.done()
+    assert loading.result() == "1\n"
 
 
 @pytest.mark.parametrize("change", ["EXCHANGE TABLES given AND other", "CREATE OR REPLACE TABLE given AS other", "DROP TABLE given"])

@@ -276,6 +276,12 @@ def test_texts_of_arrow_keep_bytes_that_are_no_utf8(client, theirs, name):
     assert ours.cast(as_bytes).to_pylist() == wanted.cast(as_bytes).to_pylist() == [{"s": b"\xffa", "a": [b"\xc3"], "n": b"\xffa"}]
 
 
+def test_decimals_of_avro_have_their_precision(client, theirs, tmp_path):
+    (tmp_path / "ours.avro").write_bytes(client.raw("SELECT CAST(1.5 AS Decimal(10, 2)) AS a, CAST(-2 AS Decimal(3, 1)) AS b, CAST(7 AS Decimal(20, 4)) AS c", fmt="Avro"))
+    read = f"SELECT *, toTypeName(a), toTypeName(b), toTypeName(c) FROM file('{tmp_path / 'ours.avro'}', Avro)"
+    assert theirs(read, "TSV") == b"1.5\t-2\t7\tDecimal(10, 2)\tDecimal(3, 1)\tDecimal(20, 4)\n"
+
+
 def test_rows_that_a_limit_left_out_need_not_fit_the_format(client):
     times = "SELECT DISTINCT [CAST(if(number = 0, '100:00:00', '01:00:00'), 'Time')] AS a FROM numbers(3)"
     assert client.raw(times + " LIMIT 1 OFFSET 1", fmt="Arrow").endswith(b"ARROW1")

@@ -120,14 +120,7 @@ fn schema(name: &str, ty: &Type, texts: &Regex, count: &mut u32) -> Result<Json>
         Type::DateTime64(3, _) => json!({"type": "long", "logicalType": "timestamp-millis"}),
         Type::DateTime64(6, _) => json!({"type": "long", "logicalType": "timestamp-micros"}),
         Type::DateTime64(scale, _) => decimal(18, *scale),
-        Type::Decimal(precision, scale) => decimal(
-            match precision {
-                ..=9 => 9,
-                ..=18 => 18,
-                _ => 38,
-            },
-            *scale,
-        ),
+        Type::Decimal(precision, scale) => decimal(*precision, *scale),
         Type::Enum8(m) => {
             json!({"type": "enum", "name": format!("enum8_{n}"), "symbols": m.iter().map(|(s, _)| &**s).collect::<Vec<_>>()})
         }

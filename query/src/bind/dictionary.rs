@@ -372,6 +372,12 @@ impl Binder<'_> {
         if let Some(rows) = slot.get(lifetime(made_by), uptime) {
             return Ok(rows);
         }
+        // As in ClickHouse the old rows serve while new ones are loaded: else all queries of a dashboard would load them at once.
+        let turn = slot.turn();
+        let serves = turn.is_none() && lifetime(made_by) != Lifetime::Query;
+        if let Some(old) = slot.get(Lifetime::Ever, uptime).filter(|_| serves) {
+            return Ok(old);
+        }
         // ClickHouse takes any name there.
         let known: Vec<_> =
             made_by.settings.iter().filter(|own| crate::settings::find(&own.name).is_some()).cloned().collect();

@@ -31,8 +31,10 @@ pub(crate) struct NamedFile {
 
 impl Binder<'_> {
     pub(crate) fn files(&self) -> Result<Arc<dyn Files>> {
-        // The operator's alone.
-        self.env.context.server.files.clone().ok_or_else(|| Error::unsupported("files of the server"))
+        self.env.context.server.files.clone().ok_or_else(|| match self.env.session.tenant.tenant.is_operator() {
+            true => Error::unsupported("files of the server"),
+            false => Error::new(Code::AccessDenied, "The files of the server are for users of tenant 0 alone"),
+        })
     }
 
     /// `file(path[, format[, structure[, compression]]])`

@@ -64,6 +64,11 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
 
 /// Commands that all change rows, or all the definition.
 fn of_one_kind(env: &Arc<QueryEnv>, table: &TableSchema, commands: &[&AlterCommand], are_of_rows: bool) -> Result<()> {
+    let stores = env.settings.bool_or("materialize_ttl_after_modify", true)?
+        && env.settings.bool_or("allow_non_metadata_alters", true)?;
+    if stores && !are_of_rows && commands.iter().any(|c| sets_ttl(c)) {
+        store_before_ttl(env, &as_it_is(env, table)?, commands)?;
+    }
     // Between `before` and `after` comes no other ALTER, whose TTL this one would apply.
     let turn = (!are_of_rows).then(|| turns::of_definition(env, table)).transpose()?;
     let before = as_it_is(env, table)?;
@@ -78,7 +83,15 @@ fn of_one_kind(env: &Arc<QueryEnv>, table: &TableSchema, commands: &[&AlterComma
     };
     if after.engine.has_rows() && after.columns.iter().any(|c| is_drawn(&after, c)) {
         let done = "The column has its new type, but what its NULLs became is not stored, and no new TTL is applied: MATERIALIZE COLUMN and MATERIALIZE TTL do that";
-        older_rows::store_retyped(env, &after, is_drawn).map_err(|e| super::not_again(done, e))?;
+        older_rows::store_for_alter(env, &after, is_drawn).map_err(|e| super::not_again(done, e))?;
+    }
+    let is_exposed = |t: &TableSchema, c: &ColumnDef| {
+        older_rows::would_expire(t, c)
+            && before.column(c.id).is_none_or(|old| old.default != c.default || !older_rows::would_expire(&before, old))
+    };
+    if stores && after.columns.iter().any(|c| is_exposed(&after, c)) {
+        let done = "The table has the new column or default, but older rows do not store it, and lose it when what it is computed of expires: MATERIALIZE COLUMN stores it";
+        older_rows::store_for_alter(env, &after, is_exposed).map_err(|e| super::not_again(done, e))?;
     }
     if !env.settings.bool_or("materialize_ttl_after_modify", true)? {
         return Ok(());
@@ -87,10 +100,29 @@ fn of_one_kind(env: &Arc<QueryEnv>, table: &TableSchema, commands: &[&AlterComma
         let all = AlterCommand::MaterializeTtl { partition: None };
         change_rows(env, &after, &[&all]).map_err(|e| not_applied("TTL", e))?;
     } else if is_retimed(&before, &after) {
-        older_rows::store_retyped(env, &after, older_rows::is_young_time)
+        older_rows::store_for_alter(env, &after, older_rows::is_young_time)
             .map_err(|e| not_applied("type of the time of its TTL", e))?;
     }
     Ok(())
+}
+
+/// Stores what older rows compute of columns that get a TTL by these commands: that hides their values at once. One that
+/// gets another default too is stored afterwards.
+fn store_before_ttl(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&AlterCommand]) -> Result<()> {
+    if !table.columns.iter().any(|c| older_rows::is_computed(table, c)) || tenants::may_define(env, table).is_err() {
+        return Ok(());
+    }
+    // What is wrong with them is told where they are carried out.
+    let Ok(next) = altered(env, table, commands) else { return Ok(()) };
+    let is_exposed = |t: &TableSchema, c: &ColumnDef| {
+        !older_rows::would_expire(t, c)
+            && next.column(c.id).is_some_and(|then| then.default == c.default && older_rows::would_expire(&next, then))
+    };
+    if table.columns.iter().any(|c| is_exposed(table, c)) {
+        older_rows::store_for_alter(env, table, is_exposed)
+    } else {
+        Ok(())
+    }
 }
 
 /// Tells that the definition is changed: else the error would read as if nothing were, and to say the ALTER again would do nothing.
@@ -319,7 +351,7 @@ pub(super) fn altered(
     }
     columns::settle(env, &mut next.columns)?;
     super::keys::stay_apart(table, &next)?;
-    columns::check_ttl(&next)?;
+    newly(&columns::check_ttl, &next)?;
     if next.columns != table.columns || next.ttl_text != table.ttl_text {
         newly(&|t| ttl::never_null(env, t), &next)?;
     }

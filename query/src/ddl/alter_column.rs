@@ -187,9 +187,19 @@ impl<'a> Columns<'a> {
         super::fold::keeps(t, "DROP", name)?;
         for c in &gone {
             super::fold::keeps(t, "DROP", &c.name)?;
-            let mut others = t.columns.iter().filter(|o| !o.hidden && !gone.iter().any(|g| g.id == o.id));
-            if let Some(other) = others.find(|o| o.default.as_deref().is_some_and(|d| reads_column(&t.columns, d, c))) {
-                let text = format!("Cannot drop column `{}`, because column `{}` depends on it", c.name, other.name);
+            // This statement may have given a column another type, and so another id.
+            let is_of = |now: &ColumnDef, then: &ColumnDef| now.id == then.id || now.former == Some(then.id);
+            let is_dropped =
+                |o: &ColumnDef| gone.iter().chain(self.dropped.iter().map(|(d, _)| d)).any(|g| is_of(g, o));
+            let dependent = |t: &TableSchema| {
+                let c = t.columns.iter().find(|own| !own.hidden && is_of(c, own))?;
+                let mut others = t.columns.iter().filter(|o| !o.hidden && !is_dropped(o));
+                let other = others.find(|o| o.default.as_deref().is_some_and(|d| reads_column(&t.columns, d, c)))?;
+                Some(Arc::clone(&other.name))
+            };
+            // Also one whose default this statement has changed: older rows may have their values nowhere else.
+            if let Some(other) = dependent(t).or_else(|| dependent(self.table)) {
+                let text = format!("Cannot drop column `{}`, because column `{other}` depends on it", c.name);
                 return Err(Error::new(Code::IllegalColumn, text));
             }
             if in_key(t, c) {

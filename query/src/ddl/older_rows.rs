@@ -4,6 +4,7 @@
 //! Invariant: every row reads the same before and after.
 
 use super::mutate::{Meant, changeable, rewrite};
+use super::readers::inputs;
 use super::tenants::for_each_tenant;
 use crate::bind::changed::AsRead;
 use crate::exec::QueryEnv;
@@ -16,8 +17,8 @@ pub(super) fn is_young_time(table: &TableSchema, column: &ColumnDef) -> bool {
     column.since.is_some() && table.ttl.as_ref().is_some_and(|ttl| ttl.column == column.id)
 }
 
-/// Stores some columns that have got another type in all rows. As in ClickHouse, that takes no row away, and is no mutation by itself.
-pub(super) fn store_retyped(
+/// Stores some columns in all rows for the sake of an ALTER. As in ClickHouse, that takes no row away, and is no mutation by itself.
+pub(super) fn store_for_alter(
     env: &Arc<QueryEnv>,
     table: &Arc<TableSchema>,
     wanted: impl Fn(&TableSchema, &ColumnDef) -> bool,
@@ -47,6 +48,14 @@ pub(super) fn is_young(table: &TableSchema, column: &ColumnDef) -> bool {
 /// Whether such rows are read with its expression, or NULL of a former type with one.
 pub(super) fn is_computed(table: &TableSchema, column: &ColumnDef) -> bool {
     column.default.is_some() && is_young(table, column) || in_place_of_null(table, column).next().is_some()
+}
+
+/// Whether such rows compute it of a column that has a TTL: unless they store it, it goes with that one's values. In ClickHouse the
+/// merge that takes these stores it.
+pub(super) fn would_expire(table: &TableSchema, column: &ColumnDef) -> bool {
+    let Some(text) = column.default.as_deref().filter(|_| !column.hidden && column.is_stored()) else { return false };
+    is_young(table, column)
+        && inputs(table, vec![text]).iter().any(|input| input.ttl.is_some() && input.id != column.id)
 }
 
 /// The column in each type without NULL that it got for one with it, and the default that NULL became.

@@ -5,7 +5,7 @@
 use crate::expr::KeyedRows;
 use olly_types::port::CatalogView;
 use olly_types::{Error, TableId, TenantId, UnixNanos};
-use parking_lot::Mutex;
+use parking_lot::{Mutex, MutexGuard};
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 use std::sync::Arc;
@@ -20,7 +20,10 @@ pub struct Dictionaries {
 /// Where a dictionary's rows are kept until it is forgotten. Who loads them takes it first: so rows that were read before a RELOAD
 /// do not take the place of later ones.
 #[derive(Default)]
-pub struct Slot(Mutex<Status>);
+pub struct Slot {
+    status: Mutex<Status>,
+    loading: Mutex<()>,
+}
 
 /// How the loads of a dictionary have ended.
 #[derive(Clone, Default)]
@@ -53,7 +56,7 @@ pub enum Lifetime {
 impl Slot {
     /// The rows, unless they are too old.
     pub fn get(&self, lifetime: Lifetime, uptime: i64) -> Option<Arc<KeyedRows>> {
-        let held = self.0.lock();
+        let held = self.status.lock();
         let found = held.loaded.as_ref()?;
         let age = uptime.saturating_sub(found.uptime);
         let fresh = match lifetime {
@@ -64,21 +67,26 @@ impl Slot {
         fresh.then(|| Arc::clone(&found.rows))
     }
 
+    /// Is held while the rows are loaded; None where somebody else is at it. Nobody waits for it: dictionaries may read each other.
+    pub fn turn(&self) -> Option<MutexGuard<'_, ()>> {
+        self.loading.try_lock()
+    }
+
     pub fn put(&self, loaded: Loaded) {
-        *self.0.lock() = Status { loaded: Some(loaded), failed: None };
+        *self.status.lock() = Status { loaded: Some(loaded), failed: None };
     }
 
     /// Notes a load that has failed.
     pub fn fail(&self, error: &Error) {
-        let mut held = self.0.lock();
+        let mut held = self.status.lock();
         let before = held.failed.as_ref().map_or(0, |(count, _)| *count);
         held.failed = Some((before + 1, error.clone()));
     }
 
     /// Takes the rows of one that was forgotten, unless somebody has loaded others meanwhile.
     pub fn fall_back_to(&self, before: &Slot) {
-        let rows = before.0.lock().loaded.take();
-        let mut own = self.0.lock();
+        let rows = before.status.lock().loaded.take();
+        let mut own = self.status.lock();
         own.loaded = own.loaded.take().or(rows);
     }
 }
@@ -110,6 +118,6 @@ impl Dictionaries {
 
     pub fn status(&self, tenant: TenantId, table: TableId) -> Status {
         let slot = self.loaded.lock().get(&(tenant, table)).cloned();
-        slot.map(|slot| slot.0.lock().clone()).unwrap_or_default()
+        slot.map(|slot| slot.status.lock().clone()).unwrap_or_default()
     }
 }
