@@ -62,7 +62,7 @@ impl UserFiles {
 
 impl Files for UserFiles {
     fn path(&self, name: &str) -> String {
-        self.0.join(name).display().to_string()
+        self.0.join(name).components().collect::<PathBuf>().display().to_string()
     }
 
     fn list(&self, folder: &str) -> Result<Vec<String>> {

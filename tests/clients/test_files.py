@@ -86,6 +86,22 @@ def test_a_pattern_reads_many_files(db):
     assert db.one("SELECT sum(x) FROM file('many_*.csv', 'CSV', 'x UInt8')") == 36
 
 
+def test_patterns_as_people_write_them(db, server):
+    """As chDB 26.9 answers."""
+    top = db.database
+    for name in ("app.log", "app.log.2.gz", "old/app.log.3.zst"):
+        db.query(f"INSERT INTO FUNCTION file('{top}/{name}', 'TSV', 'line String') VALUES ('ERROR')")
+    whole = f"{server.data.resolve()}/user_files/{top}"
+    for pattern, found in ((f"{top}/app.log*", 2), (f"./{top}/*", 2), (f"{whole}/*", 2), (f"{top}//*", 2), (f"{top}/**", 3), (f"{top}/*/./*", 1), (f"{top}/none*", 0)):
+        assert db.rows(f"SELECT count(), countIf(line = 'ERROR' AND _path LIKE '{whole}/%' || _file) FROM file('{pattern}', LineAsString, 'line String', '')") == [[found, found]], pattern
+
+
+def test_folders_of_numbers_with_zeros_before_them(db):
+    for month in ("01", "10"):
+        db.query(f"INSERT INTO FUNCTION file('{db.database}/month={month}/f.csv', 'CSV', 'x UInt8') VALUES (1)")
+    assert db.rows(f"SELECT month FROM file('{db.database}/*/f.csv') ORDER BY month") == [[1], [10]]
+
+
 def test_folders_of_partitions_are_columns(db):
     """As chDB 26.9 answers."""
     for folders, row in [("k=7/day=2020-01-01/s=a", "(1)"), ("k=8/day=2020-01-02/s=b", "(2)"), ("other/x/y", "(3)")]:
@@ -120,7 +136,7 @@ def test_no_file_outside_of_the_folder(db, server):
         assert refused(db, f"SELECT * FROM file('{path}', 'LineAsString')") == 291, path
         assert refused(db, f"SELECT file('{path}')") == 291, path
     for pattern in ("../*", "/etc/{passwd,group}", "../{a,*}/*"):
-        assert refused(db, f"SELECT * FROM file('{pattern}', 'LineAsString')") in (291, 636), "it matches nothing, or is refused"
+        assert refused(db, f"SELECT * FROM file('{pattern}', 'LineAsString')") == 291, pattern
     assert refused(db, "INSERT INTO FUNCTION file('../escaped', 'CSV', 'x UInt8') VALUES (1)") == 291
     assert refused(db, "SELECT * FROM file('nothing.csv', 'CSV', 'x UInt8')") == 107
 

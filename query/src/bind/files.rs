@@ -10,7 +10,7 @@ use crate::plan::Plan;
 use crate::sql::ast;
 use arrow::array::{ArrayRef, Int64Array};
 use olly_types::value::array_of;
-use olly_types::{Code, Error, Result, Type, Value};
+use olly_types::{Code, Error, Result, Type, UnixNanos, Value};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -26,7 +26,18 @@ pub(crate) struct NamedFile {
     pub structure: Option<Vec<(String, Type)>>,
     /// The expressions of those of its columns that have a DEFAULT.
     pub defaults: BTreeMap<String, String>,
-    pub compression: Option<String>,
+    /// What was said of it; None: the name of each file tells.
+    compression: Option<String>,
+}
+
+impl NamedFile {
+    /// That of one of the files that it means.
+    pub fn compression_of(&self, name: &str) -> Option<String> {
+        match &self.compression {
+            Some(method) => Some(method.clone()).filter(|method| method != "none"),
+            None => told_by(name).1.map(str::to_string),
+        }
+    }
 }
 
 impl Binder<'_> {
@@ -45,8 +56,7 @@ impl Binder<'_> {
             return Err(signature());
         }
         let own = |i: usize| more.get(i).filter(|text| !text.eq_ignore_ascii_case("auto"));
-        let (format, compression) = told_by(name);
-        let Some(format) = own(0).cloned().or(format.map(str::to_string)) else {
+        let Some(format) = own(0).cloned().or(told_by(name).0.map(str::to_string)) else {
             if !is_pattern(name) && self.files()?.look(name)?.is_none() {
                 return Err(Error::new(Code::CannotStat, format!("File {name} doesn't exist")));
             }
@@ -54,10 +64,7 @@ impl Binder<'_> {
                 "The data format cannot be detected by the contents of the files. You can specify the format manually";
             return Err(Error::new(Code::CannotDetectFormat, text));
         };
-        let compression = match own(2) {
-            Some(method) => Some(method.clone()).filter(|m| !m.is_empty() && m != "none"),
-            None => compression.map(str::to_string),
-        };
+        let compression = own(2).filter(|method| !method.is_empty()).cloned();
         let (structure, defaults) = self.told_columns(own(1).map(String::as_str))?;
         Ok(NamedFile { files: self.files()?, name: name.clone(), format, structure, defaults, compression })
     }
@@ -118,7 +125,7 @@ impl Binder<'_> {
         let by_folders = settings.bool_or("use_hive_partitioning", true)?;
         let fills = self.fills(&file.defaults)?;
         // The first file says which columns are folders.
-        let (mut columns, mut keys, mut blocks) = (file.structure, None, Vec::new());
+        let (mut columns, mut keys, mut blocks) = (file.structure.clone(), None, Vec::new());
         let mut kept = 0;
         for name in &names {
             self.env.cancel.check()?;
@@ -132,8 +139,8 @@ impl Binder<'_> {
             };
             held.grow(size)?;
             let mut data = file.files.read(name)?;
-            if let Some(compression) = &file.compression {
-                data = self.env.shared.system.unpack(compression, &data, &mut held)?;
+            if let Some(compression) = file.compression_of(name) {
+                data = self.env.shared.system.unpack(&compression, &data, &mut held)?;
             }
             // An empty file tells no structure; a later one may.
             if data.is_empty() && columns.is_none() && names.last() != Some(name) {
@@ -167,23 +174,7 @@ impl Binder<'_> {
                 block = crate::insert::with_defaults(self.env, &Given { block, defaults }, wanted, &file.defaults)?;
             }
             self.as_wanted(&mut block, wanted)?;
-            let seconds = changed.0.div_euclid(1_000_000_000).clamp(0, i64::from(u32::MAX)) as u64;
-            let last = name.rsplit('/').next().unwrap_or(name);
-            for (column, ty, value) in [
-                ("_path", Type::low_cardinality(Type::String), Value::bytes(&path)),
-                ("_file", Type::low_cardinality(Type::String), Value::bytes(last)),
-                ("_size", Type::nullable(Type::UInt64), Value::UInt(size)),
-                ("_time", Type::nullable(Type::DateTime(None)), Value::UInt(seconds)),
-            ] {
-                if !block.columns.iter().any(|(n, ..)| n == column) {
-                    let array = array_of(&vec![value; block.rows], &ty)?;
-                    block.columns.push((column.to_string(), ty, array));
-                }
-            }
-            if !block.columns.iter().any(|(n, ..)| n == "_row_number") {
-                let numbers: ArrayRef = Arc::new(Int64Array::from_iter_values(0..block.rows as i64));
-                block.columns.push(("_row_number".to_string(), Type::nullable(Type::Int64), numbers));
-            }
+            add_virtual_columns(&mut block, &path, size, changed)?;
             kept += block.bytes();
             held.resize(kept)?;
             blocks.push(block);
@@ -196,7 +187,9 @@ impl Binder<'_> {
             Some(block) => block,
             None => {
                 let empty = columns.iter().map(|(n, ty)| Ok((n.clone(), ty.clone(), array_of(&[], ty)?)));
-                Block { columns: empty.collect::<Result<_>>()?, rows: 0 }
+                let mut block = Block { columns: empty.collect::<Result<_>>()?, rows: 0 };
+                add_virtual_columns(&mut block, "", 0, UnixNanos(0))?;
+                block
             }
         };
         held.resize(block.bytes())?;
@@ -220,6 +213,8 @@ impl Binder<'_> {
             }
             let seen = self.env.shared.system.describe("TSVRaw", value.as_bytes(), context).unwrap_or_default();
             let ty = match seen.first().map(|(_, ty)| ty.base()) {
+                // As `month=01`, which is a text to a format.
+                _ if value.parse::<i64>().is_ok() => Type::Int64,
                 Some(Type::String) => Type::low_cardinality(Type::String),
                 other => other.cloned().unwrap_or(Type::String),
             };
@@ -252,6 +247,28 @@ impl Binder<'_> {
         }
         Ok(())
     }
+}
+
+/// Gives the rows of a file the columns that tell of it, unless it has such of its own.
+fn add_virtual_columns(block: &mut Block, path: &str, size: u64, changed: UnixNanos) -> Result<()> {
+    let seconds = changed.0.div_euclid(1_000_000_000).clamp(0, i64::from(u32::MAX)) as u64;
+    let last = path.rsplit('/').next().unwrap_or(path);
+    for (column, ty, value) in [
+        ("_path", Type::low_cardinality(Type::String), Value::bytes(path)),
+        ("_file", Type::low_cardinality(Type::String), Value::bytes(last)),
+        ("_size", Type::nullable(Type::UInt64), Value::UInt(size)),
+        ("_time", Type::nullable(Type::DateTime(None)), Value::UInt(seconds)),
+    ] {
+        if !block.columns.iter().any(|(n, ..)| n == column) {
+            let array = array_of(&vec![value; block.rows], &ty)?;
+            block.columns.push((column.to_string(), ty, array));
+        }
+    }
+    if !block.columns.iter().any(|(n, ..)| n == "_row_number") {
+        let numbers: ArrayRef = Arc::new(Int64Array::from_iter_values(0..block.rows as i64));
+        block.columns.push(("_row_number".to_string(), Type::nullable(Type::Int64), numbers));
+    }
+    Ok(())
 }
 
 /// The folders `key=value` of a path, as Hive names those of partitions.

@@ -39,11 +39,13 @@ pub fn without_braces(pattern: &str) -> Result<Vec<String>> {
             continue;
         };
         let (before, inner, behind) = (&text[..from], &text[from + 1..to], &text[to + 1..]);
-        let ends = inner.split_once("..").and_then(|(a, b)| Some((a, a.parse::<u64>().ok()?, b.parse::<u64>().ok()?)));
-        let choices: Vec<String> = match ends {
-            Some((first, a, b)) if first.len() <= WIDEST => {
-                let width = if first.starts_with('0') { first.len() } else { 0 };
-                (a.min(b)..=a.max(b)).take(MOST + 1).map(|n| format!("{n:0width$}")).collect()
+        let end = |text| Some((str::parse::<u64>(text).ok()?, text)).filter(|_| text.len() <= WIDEST);
+        let ends = inner.split_once("..").and_then(|(a, b)| end(a).zip(end(b)));
+        let choices: Vec<String> = match ends.map(|(a, b)| (a.min(b), a.max(b))) {
+            Some(((least, first), (most, last))) => {
+                let is_padded = first.len() > 1 && first.starts_with('0');
+                let width = if is_padded { first.len().max(last.len()) } else { 0 };
+                (least..=most).take(MOST + 1).map(|n| format!("{n:0width$}")).collect()
             }
             _ => inner.split(',').map(str::to_string).collect(),
         };
@@ -66,9 +68,18 @@ pub fn matching(files: &dyn Files, pattern: &str, cancel: &CancelToken) -> Resul
     let mut found = BTreeSet::new();
     for pattern in without_braces(pattern)? {
         if pattern.contains(['*', '?']) {
-            let mut parts: Vec<&str> = pattern.split('/').collect();
+            // The folders before the first wildcard are a path like any other.
+            let plain = pattern.split(['*', '?']).next().and_then(|plain| plain.rfind('/')).map_or(0, |at| at + 1);
+            let (folder, rest) = pattern.split_at(plain);
+            let mut parts: Vec<&str> = rest.split('/').filter(|part| !matches!(*part, "" | ".")).collect();
+            if parts.contains(&"..") {
+                return Err(Error::unsupported(format!("`..` behind a wildcard ({pattern})")));
+            }
             parts.dedup_by(|a, b| *a == "**" && *b == "**");
-            walk(files, &parts, cancel, &mut found)?;
+            if parts.last() == Some(&"**") {
+                parts.push("*");
+            }
+            walk(files, folder, &parts, cancel, &mut found)?;
         } else if files.look(&pattern)?.is_some() {
             found.insert(pattern);
         }
@@ -77,8 +88,14 @@ pub fn matching(files: &dyn Files, pattern: &str, cancel: &CancelToken) -> Resul
 }
 
 /// Looks into a folder once for each part that may stand for its names, however many ways several `**` have to come there.
-fn walk(files: &dyn Files, parts: &[&str], cancel: &CancelToken, found: &mut BTreeSet<String>) -> Result<()> {
-    let mut open = vec![(String::new(), 0usize)];
+fn walk(
+    files: &dyn Files,
+    from: &str,
+    parts: &[&str],
+    cancel: &CancelToken,
+    found: &mut BTreeSet<String>,
+) -> Result<()> {
+    let mut open = vec![(from.to_string(), 0usize)];
     let mut seen = BTreeSet::new();
     while let Some((folder, at)) = open.pop() {
         let Some(part) = parts.get(at) else { continue };
@@ -91,8 +108,8 @@ fn walk(files: &dyn Files, parts: &[&str], cancel: &CancelToken, found: &mut BTr
             let path = format!("{folder}{name}");
             match name.strip_suffix('/') {
                 Some(_) if is_any => open.push((path, at)),
-                Some(name) if !is_last && fits(name.as_bytes(), part.as_bytes()) => open.push((path, at + 1)),
-                None if is_last && !is_any && fits(name.as_bytes(), part.as_bytes()) => {
+                Some(name) if !is_last && fits(name, part) => open.push((path, at + 1)),
+                None if is_last && fits(&name, part) => {
                     found.insert(path);
                 }
                 _ => {}
@@ -106,17 +123,18 @@ fn walk(files: &dyn Files, parts: &[&str], cancel: &CancelToken, found: &mut BTr
 }
 
 /// Whether a name fits a pattern of `*` and `?`.
-fn fits(name: &[u8], pattern: &[u8]) -> bool {
+fn fits(name: &str, pattern: &str) -> bool {
+    let (name, pattern): (Vec<char>, Vec<char>) = (name.chars().collect(), pattern.chars().collect());
     let (mut n, mut p) = (0, 0);
     // The last star, and how much of the name it has taken.
     let mut star: Option<(usize, usize)> = None;
     while n < name.len() {
         match pattern.get(p) {
-            Some(b'*') => {
+            Some('*') => {
                 star = Some((p, n));
                 p += 1;
             }
-            Some(c) if *c == b'?' || *c == name[n] => (n, p) = (n + 1, p + 1),
+            Some(c) if *c == '?' || *c == name[n] => (n, p) = (n + 1, p + 1),
             _ => {
                 let Some((at, taken)) = star else { return false };
                 star = Some((at, taken + 1));
@@ -124,7 +142,7 @@ fn fits(name: &[u8], pattern: &[u8]) -> bool {
             }
         }
     }
-    pattern[p..].iter().all(|c| *c == b'*')
+    pattern[p..].iter().all(|c| *c == '*')
 }
 
 /// The compression that a name's ending, or another word for it, stands for.
@@ -183,6 +201,11 @@ mod tests {
     fn patterns_and_endings() {
         assert_eq!(without_braces("a{1..3}.{b,c}").unwrap(), ["a1.b", "a1.c", "a2.b", "a2.c", "a3.b", "a3.c"]);
         assert_eq!(without_braces("{08..10}").unwrap(), ["08", "09", "10"]);
+        for (range, first) in
+            [("{01..100}", "001"), ("{10..01}", "01"), ("{1..010}", "1"), ("{010..1}", "1"), ("{0..10}", "0")]
+        {
+            assert_eq!(without_braces(range).unwrap()[0], first, "{range}");
+        }
         assert!(without_braces("{1..99999999}").is_err());
         let wide = format!("{{{}1..3}}", "0".repeat(70_000));
         assert_eq!(without_braces(&wide).unwrap(), [&wide[1..wide.len() - 1]]);
@@ -193,8 +216,9 @@ mod tests {
             ("abc", "a?", false),
             ("aXbXc", "a*b*c", true),
             ("", "*", true),
+            ("é.csv", "?.csv", true),
         ] {
-            assert_eq!(fits(name.as_bytes(), pattern.as_bytes()), fit, "{name} {pattern}");
+            assert_eq!(fits(name, pattern), fit, "{name} {pattern}");
         }
         assert_eq!(told_by("a/b.tsv.gz"), (Some("TSV"), Some("gzip")));
         assert_eq!(told_by("x"), (None, None));

@@ -70,7 +70,9 @@ impl Drop for FileSink {
 
 impl FileSink {
     pub fn open(env: &Arc<QueryEnv>, f: &ast::FunctionCall, schema: &TableSchema) -> Result<FileSink> {
-        let NamedFile { files, mut name, format, compression, .. } = with_binder(env, |b| b.named_file(f))?;
+        let file = with_binder(env, |b| b.named_file(f))?;
+        let compression = file.compression_of(&file.name);
+        let NamedFile { files, mut name, format, .. } = file;
         env.counters.used.note(crate::engine::Used::Format, &format);
         let setting = |name| env.settings.bool_or(name, false);
         let anew = setting("engine_file_truncate_on_insert")?;
