@@ -112,7 +112,7 @@ CREATE MATERIALIZED VIEW IF NOT EXISTS otel_traces_trace_id_ts_mv TO default.ote
 ;;
 INSERT INTO "db"."t" (Timestamp, Events.Timestamp, Events.Name, `Links.TraceId`) FORMAT Native
 ;;
-INSERT INTO "db"."t" (a, b)
+INSERT INTO "db"."t" (a, b) FORMAT Native
 ;;
 SELECT currentUser() AS user, timezone() AS timezone, version() AS version LIMIT 1
 ;;
