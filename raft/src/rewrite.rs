@@ -69,6 +69,15 @@ struct Told {
     /// Those that it takes rows of.
     parts: Vec<PartId>,
     staging: Staging,
+    /// Rows that wait under its label once it is done, where it brings some there.
+    staged_rows: u64,
+}
+
+/// The rows of a table that wait under the label to which a rewrite brings more.
+fn staged_rows(store: &dyn Store, table: TableId, staging: Staging) -> u64 {
+    let Staging::Under(label) = staging else { return 0 };
+    let own = store.aside().into_iter().filter(|(own, part)| *own == label && part.table == table);
+    own.map(|(_, part)| part.rows).sum()
 }
 
 fn bytes_of(rewrite: &Rewrite) -> u64 {
@@ -198,7 +207,7 @@ impl Engine {
         }
         let ended = |told: Result<Option<Told>>| async move {
             match told? {
-                Some(told) => self.rewritten(told).await.map(|()| true),
+                Some(told) => self.rewritten(told).await,
                 None => Ok(false),
             }
         };
@@ -221,11 +230,15 @@ impl Engine {
         for (id, rewrite) in commands {
             let group = self.group(id)?;
             // What only drops whole parts gives space back; all else must fit before it is in the log.
-            let known = group.data()?.store.parts_of(rewrite.table);
+            let store = &group.data()?.store;
+            let known = store.parts_of(rewrite.table);
             let whole = |(id, rows): &(PartId, RowSet)| known.iter().any(|p| p.id == *id && rows.len() >= p.rows);
             needs_room |= !rewrite.rows.is_empty() || !rewrite.taken.iter().all(whole);
             let parts = rewrite.taken.iter().map(|(part, _)| *part).collect();
-            let told = Told { group: id, table: rewrite.table, parts, staging: rewrite.staging };
+            let (table, staging) = (rewrite.table, rewrite.staging);
+            let coming = rewrite.rows.iter().filter(|_| matches!(staging, Staging::Under(_)));
+            let staged_rows = staged_rows(&**store, table, staging) + coming.map(|s| s.batch.rows as u64).sum::<u64>();
+            let told = Told { group: id, table, parts, staging, staged_rows };
             proposals.push((group, group.proposal(tenant, Command::Rewrite(rewrite))?, told));
         }
         if needs_room {
@@ -243,8 +256,9 @@ impl Engine {
     }
 
     /// Waits until queries see a rewrite, however long those before it take: it will be done, and who heard of an error would send
-    /// it again. Only an hour on a full disk ends the wait, since what expires is not dropped meanwhile.
-    async fn rewritten(&self, told: Told) -> Result<()> {
+    /// it again. Only an hour on a full disk ends the wait, since what expires is not dropped meanwhile. False: its rows were
+    /// staged, and went with those of the table.
+    async fn rewritten(&self, told: Told) -> Result<bool> {
         let store = &self.group(told.group)?.data()?.store;
         let done = || {
             let standing = store.standing(told.table, &told.parts);
@@ -259,7 +273,17 @@ impl Engine {
             let text = "The rows were not changed: a part of the table is damaged (the log names it)";
             return Err(Error::new(Code::CorruptedData, text));
         }
-        Ok(())
+        if staged_rows(&**store, told.table, told.staging) >= told.staged_rows {
+            return Ok(true);
+        }
+        if self.was_truncated(told.table) || self.published.state().table_by_id(told.table).is_none() {
+            return Ok(false);
+        }
+        // The claim would take the old rows away, and bring only some of the new ones.
+        Err(Error::new(
+            Code::CorruptedData,
+            "The rows were not changed: some new ones cannot be written (the log says why)",
+        ))
     }
 
     /// Does a move from table to table. False: a part of it or what was staged for it is no more, and nothing has changed.

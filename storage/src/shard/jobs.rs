@@ -158,8 +158,7 @@ impl Shard {
             JobKind::Merge { schema, parts } => {
                 // A part that is gone makes the command void, on every replica alike.
                 let Some(readers) = self.readers(job.table, parts).filter(|r| r.len() > 1) else {
-                    self.lock().dedup.pass_over(job.index);
-                    return Ok(());
+                    return self.give_up(job);
                 };
                 let id = PartId { group: self.group, index: LogIndex(job.index), ordinal: 0 };
                 match self.merged(id, schema, &readers, None) {
@@ -167,8 +166,7 @@ impl Shard {
                     Err(e @ (Error::Corrupt { .. } | Error::Rejected(_))) => {
                         tracing::error!(error = %e, group = %self.group, "merge failed; its parts are left as they are");
                         self.set_aside(job.table, &readers, &e);
-                        self.lock().dedup.pass_over(job.index);
-                        Ok(())
+                        self.give_up(job)
                     }
                     Err(e) => Err(later(e)),
                 }
@@ -190,10 +188,7 @@ impl Shard {
             JobKind::Move { from, parts, label } => self.move_parts(job, *from, parts, *label),
             JobKind::Rewrite { schema, parts, taken, rows, staging } => {
                 let fates = self.lock().fates(job.table, job.index, &job.kind);
-                let Some(fates) = fates else {
-                    self.lock().dedup.pass_over(job.index);
-                    return Ok(());
-                };
+                let Some(fates) = fates else { return self.give_up(job) };
                 let (under, claimed) = match staging {
                     Staging::None => (None, None),
                     Staging::Under(label) => (Some(*label), None),
@@ -208,14 +203,20 @@ impl Shard {
                             return Err(later(e));
                         }
                         // Who asked for it finds the parts as they were, also after a start with the file put back.
-                        tracing::error!(error = %e, group = %self.group, "rows were not taken out of a damaged part");
+                        tracing::error!(error = %e, group = %self.group, "a rewrite failed; its parts are left as they are");
                         let readers: Vec<Arc<PartReader>> = fates.into_iter().filter_map(|fate| fate.reader).collect();
                         self.set_aside(job.table, &readers, &e);
-                        self.commit(Some(job.id), Vec::new(), |_| ())
+                        self.give_up(job)
                     }
                 }
             }
         }
+    }
+
+    /// Ends a job without effect, durably: in a replay it would keep its parts from later commands, which are refused then.
+    fn give_up(&self, job: &Taken) -> Result<()> {
+        let ops = matches!(job.kind, JobKind::Merge { .. }).then_some(Op::Merged(job.index));
+        self.commit(Some(job.id), ops.into_iter().collect(), |_| ())
     }
 
     /// The parts, if all are there.

@@ -547,3 +547,21 @@ fn a_rewrite_that_failed_is_not_done_when_the_file_is_put_back() {
     let shard = replay(&env(&disk), &log).unwrap();
     assert_eq!(ordered(read(&shard, 0, &table)), ordered(rows(0..200)));
 }
+
+#[test]
+fn a_merge_that_failed_keeps_no_part_from_a_rewrite_that_is_replayed() {
+    let (table, disk) = (logs(1), SimDisk::new());
+    let log = held_back(vec![
+        Command::Merge { table: table.id, parts: vec![made_by(4), made_by(6)] },
+        Command::Rewrite(rewrite(&table, made_by(6), &[0], &[])),
+    ]);
+    drop(replay(&env(&disk), &log[..log.len() - 2]).unwrap());
+    assert!(disk.flip_bit("groups/1/parts/4-0.part", 200, 3));
+    drop(replay(&env(&disk), &log[..log.len() - 1]).unwrap());
+    // A start applies the log faster than jobs are done.
+    let shard = open(&env(&disk));
+    let from = shard.applied().map_or(0, |p| p.index.0 + 1) as usize;
+    let last =
+        log.iter().enumerate().skip(from).map(|(i, e)| shard.apply(at(i as u64), e).unwrap()).collect::<Vec<_>>().pop();
+    assert!(!last.unwrap().refused);
+}
