@@ -193,11 +193,8 @@ impl Remote {
     }
 
     async fn cancel(&self, id: &str) {
-        let uri = format!("http://{}/", self.args.server);
-        if let Ok(request) = self.request(&uri, text_body(format!("KILL QUERY WHERE query_id = '{id}'"))) {
-            // The query ends with its connection too.
-            let _ = self.client.request(request).await;
-        }
+        // The query ends with its connection too.
+        let _ = self.ask(&format!("KILL QUERY WHERE query_id = '{id}'"), "").await;
     }
 
     /// Runs one statement; with `data`, standard input is what it inserts.

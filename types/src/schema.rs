@@ -333,7 +333,7 @@ pub struct TableSchema {
     /// The time by which parts are pruned and routed to tiers, if the table has one.
     #[serde(default)]
     pub event_time: Option<ColumnId>,
-    /// Columns whose values choose the data group; empty = by request.
+    /// Columns whose values choose the data group. Empty: the request does, or the table lies in one group ([`TableSchema::folds_in_one_group`]).
     #[serde(default)]
     pub routing: Vec<ColumnId>,
     #[serde(default)]
@@ -456,6 +456,10 @@ impl TableSchema {
     /// A column, and the hidden ones that it was before each change of its type, the latest first.
     pub fn lineage<'t>(&'t self, column: &'t ColumnDef) -> impl Iterator<Item = &'t ColumnDef> {
         std::iter::successors(Some(column), |c| self.column(c.former?))
+    }
+    /// Whether it folds rows, and no values choose their group: any two of them may have to meet.
+    pub fn folds_in_one_group(&self) -> bool {
+        self.fold.is_some() && self.routing.is_empty()
     }
     /// Those of the columns of the partition key.
     pub fn partition_types(&self) -> Vec<Type> {

@@ -63,14 +63,23 @@ pub(super) fn any_of(exprs: &[Arc<dyn PhysicalExpr>], is: fn(&Expr) -> bool) -> 
     Ok(false)
 }
 
+/// Whether the value of one of these for a row depends on other rows.
+pub(super) fn see_other_rows(exprs: &[Arc<dyn PhysicalExpr>]) -> DfResult<bool> {
+    any_of(exprs, |e| e.depends_on_order() || e.depends_on_block())
+}
+
+/// What a projection or a filter evaluates; nothing of other operators.
+pub(super) fn evaluated_by(node: &Operator) -> &[Arc<dyn PhysicalExpr>] {
+    match (node.downcast_ref::<ProjectExec>(), node.downcast_ref::<FilterRowsExec>()) {
+        (Some(projection), _) => &projection.exprs,
+        (_, Some(filter)) => std::slice::from_ref(&filter.condition),
+        _ => &[],
+    }
+}
+
 /// The operator over blocks, if it is a projection or a filter that needs them.
 pub(super) fn where_needed(node: Operator, env: &Arc<QueryEnv>) -> DfResult<Transformed<Operator>> {
-    let needed = match (node.downcast_ref::<ProjectExec>(), node.downcast_ref::<FilterRowsExec>()) {
-        (Some(projection), _) => depend_on_block(&projection.exprs)?,
-        (_, Some(filter)) => depend_on_block(std::slice::from_ref(&filter.condition))?,
-        _ => false,
-    };
-    let input = if needed { node.children().pop().cloned() } else { None };
+    let input = if depend_on_block(evaluated_by(&node))? { node.children().pop().cloned() } else { None };
     let Some(input) = input else { return Ok(Transformed::no(node)) };
     let blocks = in_blocks(input, env)?;
     over(node, 0, |_| blocks).map(Transformed::yes)

@@ -5,15 +5,13 @@
 
 use crate::expr::{internal, metered};
 use crate::plan::udf::to_df;
-use arrow::array::{
-    Array, ArrayRef, AsArray, ListArray, MapArray, RecordBatch, RecordBatchOptions, StructArray, make_array,
-};
+use arrow::array::{Array, ArrayRef, AsArray, ListArray, MapArray, RecordBatch, RecordBatchOptions, StructArray};
 use arrow::datatypes::{DataType, Schema, SchemaRef};
 use arrow::error::ArrowError;
 use datafusion::common::Result as DfResult;
 use olly_types::batch::{
     has_dictionary, names_many_buffers, shares_bytes, spread_bytes, trimmed, value_bytes, with_distinct_buffers,
-    with_distinct_values, with_few_buffers, with_short_dictionaries,
+    with_distinct_values, with_few_buffers, with_inner, with_short_dictionaries,
 };
 use std::sync::Arc;
 
@@ -113,18 +111,11 @@ fn own_bytes(array: &ArrayRef) -> Result<ArrayRef, ArrowError> {
         let own = if shares_bytes(texts) { with_distinct_buffers(texts)? } else { texts.gc() };
         return Ok(Arc::new(own));
     }
-    let data = match is_mostly_unused(array.as_ref()) {
-        true => with_distinct_values(array).map_err(|e| ArrowError::ExternalError(Box::new(e)))?.to_data(),
-        false => array.to_data(),
-    };
-    if data.child_data().is_empty() {
-        return Ok(Arc::clone(array));
+    if is_mostly_unused(array.as_ref()) {
+        let used = with_distinct_values(array).map_err(|e| ArrowError::ExternalError(Box::new(e)))?;
+        return with_inner(&used, own_bytes);
     }
-    let mut children = Vec::with_capacity(data.child_data().len());
-    for child in data.child_data() {
-        children.push(own_bytes(&make_array(child.clone()))?.to_data());
-    }
-    Ok(make_array(data.into_builder().child_data(children).build()?))
+    with_inner(array, own_bytes)
 }
 
 /// Whether it is a dictionary of far more bytes than its rows have. Even a short one can be: a single value may have megabytes.

@@ -5,7 +5,7 @@
 //! over fewer, unless its values depend on other rows. What is on its way up is held of the query's memory.
 
 use super::QueryEnv;
-use super::blocks::{WholeBatches, any_of};
+use super::blocks::{WholeBatches, any_of, see_other_rows};
 use super::guard::{Portion, TARGET, parted};
 use super::held::{compacted, held_bytes};
 use super::node::{Env, over_one_input, plain_properties};
@@ -148,7 +148,7 @@ impl ExecutionPlan for ProjectExec {
             held: env.memory.empty(),
             env,
             portion: Portion::first_for(&self.exprs)?,
-            tries_again: !any_of(&self.exprs, |e| e.depends_on_order() || e.depends_on_block())?,
+            tries_again: !see_other_rows(&self.exprs)?,
             keeps_batches,
             given: None,
             rest: None,

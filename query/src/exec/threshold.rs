@@ -5,7 +5,7 @@
 //! only operators in which no row that is left out changes what becomes of another.
 
 use super::before_limit::CountExec;
-use super::blocks::any_of;
+use super::blocks::{evaluated_by, see_other_rows};
 use super::chain::ChainExec;
 use super::filter::FilterRowsExec;
 use super::guard::GuardExec;
@@ -135,7 +135,8 @@ fn below(
         let first = |column: &ScanColumn, ty: &Type| first(column, ty, all);
         return Ok(source.with_first(column, &first)?.map(|source| Arc::new(source) as Arc<dyn ExecutionPlan>));
     }
-    if sees_other_rows(node)? {
+    // A scan that is told would leave those out, or bring them later.
+    if see_other_rows(evaluated_by(node))? {
         return Ok(None);
     }
     let passes = node.is::<GuardExec>()
@@ -156,16 +157,6 @@ fn below(
     }
     #[allow(deprecated)]
     is_told.then(|| Arc::clone(node).with_new_children(inputs)).transpose()
-}
-
-/// Whether what an operator makes of a row depends on those before it, which a scan that is told would leave out or bring later.
-fn sees_other_rows(node: &Arc<dyn ExecutionPlan>) -> DfResult<bool> {
-    let own = match (node.downcast_ref::<ProjectExec>(), node.downcast_ref::<FilterRowsExec>()) {
-        (Some(projection), _) => &projection.exprs[..],
-        (_, Some(filter)) => std::slice::from_ref(&filter.condition),
-        _ => &[],
-    };
-    any_of(own, |e| e.depends_on_order() || e.depends_on_block())
 }
 
 /// The place in one of an operator's inputs of a column that it passes on.

@@ -1,14 +1,14 @@
 """Go modules of others, built in the target folder."""
 import json
 import os
-import pathlib
 import re
 import shutil
 import socket
 import subprocess
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
-WORK = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target")).resolve() / "clients" / "go"
+from lib.server import TARGET
+
+WORK = TARGET.resolve() / "clients" / "go"
 # Few processes and threads: a server needs the machine, too.
 FEW = {"GOFLAGS": "-buildvcs=false -p=1", "GOMAXPROCS": "2"}
 

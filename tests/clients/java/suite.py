@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 """Java's client-v2 and the JDBC driver against a server of ours: `make clients`, or `suite.py [-Dtest=JdbcTest#batches]`. Their packages carry no
 tests, so these make their calls. A JDK 17 and Maven are needed; what is built goes to the target folder."""
-import os
 import pathlib
 import shutil
 import subprocess
@@ -10,9 +9,9 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE.parent)]
-from lib.server import ROOT, Server  # noqa: E402
+from lib.server import TARGET, Server  # noqa: E402
 
-WORK = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target")).resolve() / "clients" / "java"
+WORK = TARGET.resolve() / "clients" / "java"
 
 
 def main():

@@ -12,9 +12,9 @@ import tempfile
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE.parent)]
 from lib.peer import engine  # noqa: E402
-from lib.server import ROOT, Server  # noqa: E402
+from lib.server import TARGET, Server  # noqa: E402
 
-WORK = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target")).resolve() / "clients" / "js"
+WORK = TARGET.resolve() / "clients" / "js"
 # Asked in every format that the client has; chDB says what must come back.
 QUESTION = """SELECT number AS id, if(number = 1, NULL, concat('it''s "', toString(number), '"\\t')) AS text, [number, number * 2] AS list, map('k', number) AS map,
     (number, 'a')::Tuple(n UInt64, s String) AS pair, toDateTime64('2026-01-02 03:04:05.678', 3, 'UTC') + number AS at, toDecimal64(number, 2) AS d, number / 4 AS f

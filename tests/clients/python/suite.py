@@ -19,14 +19,13 @@ import tempfile
 import xml.etree.ElementTree
 
 HERE = pathlib.Path(__file__).resolve().parent
-ROOT = HERE.parents[2]
 sys.path.insert(0, str(HERE.parent))
-from lib.server import Server  # noqa: E402
+from lib.server import TARGET, Server  # noqa: E402
 
 VERSION = importlib.metadata.version("clickhouse-driver")
 DEBIAN = ("python-clickhouse-driver", "0.2.5-1", "bookworm")
 NEEDED = ("freezegun==1.5.5", "parameterized==0.9.0")  # by the tests alone
-WORK = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target")).resolve() / "clients" / "python"
+WORK = TARGET.resolve() / "clients" / "python"
 
 
 def of_debian(folder):

@@ -17,14 +17,13 @@ import sys
 import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
-ROOT = HERE.parents[2]
 sys.path.insert(0, str(HERE.parent))
-from lib.server import Server  # noqa: E402
+from lib.server import TARGET, Server  # noqa: E402
 
 VERSION = "0.15.3"
 # All but TLS, and opentelemetry, whose two tests read the spans that ClickHouse keeps of its own queries.
 FEATURES = "chrono,futures03,inserter,lz4,test-util,time,uuid,zstd"
-WORK = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target")).resolve() / "clients" / "rust"
+WORK = TARGET.resolve() / "clients" / "rust"
 # Their benches, examples and compile-time tests need these, which are more than half of all there is to compile. (The module `arrow` of the tests is for
 # a crate that is not published.)
 UNUSED = ("arrow", "arrow-schema", "criterion", "insta", "opentelemetry-otlp", "opentelemetry-stdout", "opentelemetry_sdk", "tracing-opentelemetry",

@@ -2,9 +2,9 @@
 //!
 //! Invariant: no text is copied.
 
-use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, make_array};
+use super::nested::{is_or_holds, with_inner};
+use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray};
 use arrow::buffer::Buffer;
-use arrow::datatypes::DataType;
 use arrow::error::ArrowError;
 use std::sync::Arc;
 
@@ -48,14 +48,7 @@ pub fn with_distinct_buffers(texts: &BinaryViewArray) -> Result<BinaryViewArray,
 
 /// Whether texts in a carrier, however deep, name more than [`MANY`] buffers.
 pub fn names_many_buffers(array: &dyn Array) -> bool {
-    match array.data_type() {
-        DataType::BinaryView => array.as_binary_view().data_buffers().len() > MANY,
-        DataType::Dictionary(..) => names_many_buffers(array.as_any_dictionary().values().as_ref()),
-        DataType::List(_) => names_many_buffers(array.as_list::<i32>().values().as_ref()),
-        DataType::Map(..) => names_many_buffers(array.as_map().entries()),
-        DataType::Struct(_) => array.as_struct().columns().iter().any(|part| names_many_buffers(part.as_ref())),
-        _ => false,
-    }
+    is_or_holds(array, |own| own.as_binary_view_opt().is_some_and(|texts| texts.data_buffers().len() > MANY))
 }
 
 /// The carrier with such texts [`with_distinct_buffers`]. Each batch that is cut from an array names all its buffers, and so their
@@ -67,8 +60,5 @@ pub fn with_few_buffers(array: &ArrayRef) -> Result<ArrayRef, ArrowError> {
     if let Some(texts) = array.as_binary_view_opt() {
         return Ok(Arc::new(with_distinct_buffers(texts)?));
     }
-    let data = array.to_data();
-    let children = data.child_data().iter().map(|child| Ok(with_few_buffers(&make_array(child.clone()))?.to_data()));
-    let children = children.collect::<Result<_, ArrowError>>()?;
-    data.into_builder().child_data(children).build().map(make_array)
+    with_inner(array, with_few_buffers)
 }

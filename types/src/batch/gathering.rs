@@ -9,6 +9,7 @@
 
 use super::buffers::with_few_buffers;
 use super::dictionary::encoded;
+use super::nested::is_or_holds;
 use super::stored::invalid;
 use crate::error::{Code, Error, Result};
 use arrow::array::{Array, ArrayRef, AsArray, RecordBatch, RecordBatchOptions, make_array};
@@ -110,15 +111,10 @@ pub fn has_dictionary(ty: &DataType) -> bool {
 }
 
 fn has_long_dictionary(array: &dyn Array) -> bool {
-    match array.data_type() {
-        DataType::Dictionary(_, values) => {
-            !values.is_nested() && array.as_any_dictionary().values().len() > array.len() + SPARE
-        }
-        DataType::List(_) => has_long_dictionary(array.as_list::<i32>().values().as_ref()),
-        DataType::Map(..) => has_long_dictionary(array.as_map().entries()),
-        DataType::Struct(_) => array.as_struct().columns().iter().any(|part| has_long_dictionary(part.as_ref())),
-        _ => false,
-    }
+    is_or_holds(array, |own| {
+        let values = own.as_any_dictionary_opt().map(|coded| coded.values());
+        values.is_some_and(|values| !values.data_type().is_nested() && values.len() > own.len() + SPARE)
+    })
 }
 
 /// A list, map or tuple as one of type `to`, with what `change` makes of each array that it consists of.

@@ -20,6 +20,7 @@ mod floats;
 mod gathering;
 mod input;
 mod ints;
+mod nested;
 mod ranks;
 mod sizes;
 mod stored;
@@ -32,6 +33,7 @@ pub use gathering::{
     concatenated, concatenated_batches, has_dictionary, into_concatenated, packed, unpacked, unpacked_type,
     with_distinct_values, with_short_dictionaries,
 };
+pub use nested::with_inner;
 pub use ranks::{ranked, ranks};
 pub use sizes::{
     PAGE_BYTES, coded_bytes, fitting_rows, held_bytes, items_of, spread_bytes, spread_bytes_by_row, used_bytes,
