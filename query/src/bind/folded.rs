@@ -427,7 +427,7 @@ impl Binder<'_> {
                 aggs.push((own, call));
             }
         }
-        let input = if offered.iter().any(|(_, col)| sees_order(&col.ty)) {
+        let input = if offered.iter().any(|(_, col)| sees_order(&col.ty) || keeps_first_of_ties(&col.ty)) {
             let keys = vec![SortKey { expr: arrival.expr(), descending: false, nulls_first: false }];
             Plan::Sort { input: input.into(), keys, fetch: None }
         } else {
@@ -576,6 +576,12 @@ fn sees_order(ty: &Type) -> bool {
         }
         _ => false,
     }
+}
+
+/// Whether a column has states of `argMax` or its like. Of equal extremes the earlier stays, so a made row counts as the first of its rows.
+fn keeps_first_of_ties(ty: &Type) -> bool {
+    let Type::AggregateFunction(state) = ty else { return false };
+    Combined::find(&state.function).is_some_and(|f| f.base().block_search.is_some())
 }
 
 /// Columns whose values are equal in all rows of a key, so that conditions on them may go below.

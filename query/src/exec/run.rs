@@ -112,7 +112,7 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
         .with_round_robin_repartition(false)
         .with_information_schema(false)
         .with_create_default_catalog_and_schema(false);
-    if order == Order::Alone {
+    if order == Order::Alone || env.inserted.is_some() && crate::insert::needs_one_thread(plan) {
         // Several partitions would take the sorted rows in turns.
         config = config.with_target_partitions(1);
     }

@@ -5,7 +5,7 @@
 
 use super::arrival;
 use super::complete::Completer;
-use super::views::{Followers, are_followed, weigh, with_rows_of_views};
+use super::views::{Followers, are_followed, fits_entry, weigh, with_rows_of_views};
 use super::write::stored;
 use crate::ddl::{inputs, key_reads};
 use crate::engine::Engine;
@@ -59,6 +59,7 @@ impl InsertPipeline for Engine {
                 });
                 done.blocks = blocks.collect::<Result<_>>()?;
             }
+            done.blocks.iter().try_for_each(fits_entry)?;
             Ok(done)
         };
         let worked = shared.runtime.spawn_blocking(work).await;
@@ -151,7 +152,7 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
             left = (!violated.is_empty()).then(|| section.clone());
             violations.extend(violated);
         }
-        weigh(block)?;
+        weigh(block);
     }
     blocks.retain(|b| !b.sections.is_empty());
     Ok(Completed { blocks, violations })

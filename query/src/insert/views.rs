@@ -110,7 +110,7 @@ pub(crate) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) 
     if table.fold.is_some() {
         // See [`super::settle_routing`]. A version behind the key was never a part of the routing.
         let versions = usize::from(table.engine.folding() == Some(Folding::VersionedCollapsing));
-        let is_unrouted = table.routing.is_empty() && table.sort_key.len() > versions;
+        let is_unrouted = table.folds_in_one_group() && table.sort_key.len() > versions;
         if followed || is_unrouted || !sources_of(env, table).is_empty() {
             return Some(of_tenant);
         }
@@ -175,7 +175,8 @@ fn reached_from(env: &QueryEnv, table: &Arc<TableSchema>) -> Vec<Arc<TableSchema
     })
 }
 
-/// The blocks with the rows of all views that follow their tables, without those that no table keeps.
+/// The blocks with the rows of all views that follow their tables, without those that no table keeps. It ends behind the first that
+/// [`fits_entry`] refuses.
 pub(super) async fn with_views(
     env: &Arc<QueryEnv>,
     blocks: Vec<WriteBlock>,
@@ -185,7 +186,17 @@ pub(super) async fn with_views(
         return Ok(blocks);
     }
     let (runtime, env, followers) = (env.shared.runtime.clone(), Arc::clone(env), Arc::clone(followers));
-    let work = move || blocks.into_iter().map(|b| with_rows_of_views(&env, b, &followers)).collect::<Result<Vec<_>>>();
+    let work = move || {
+        let (mut done, mut held) = (Vec::<WriteBlock>::with_capacity(blocks.len()), env.memory.empty());
+        for block in blocks {
+            match done.last() {
+                Some(last) if fits_entry(last).is_err() => break,
+                last => held.grow(last.map_or(0, |last| last.bytes))?,
+            }
+            done.push(with_rows_of_views(&env, block, &followers)?);
+        }
+        Ok(done)
+    };
     let done = runtime.spawn_blocking(work).await;
     done.map_err(|e| Error::new(Code::LogicalError, format!("a view's thread failed: {e}")))?
 }
@@ -260,7 +271,7 @@ pub(super) fn with_rows_of_views(
     let kept = |s: &Section| catalog.table_by_id(s.table).is_none_or(|t| t.engine != Storage::Null);
     let sections = all.into_iter().map(|c| c.section).filter(kept).map(|s| as_part(env, s));
     block.sections = in_pieces(env, sections.collect::<Result<_>>()?)?;
-    weigh(&mut block)?;
+    weigh(&mut block);
     Ok(block)
 }
 
@@ -293,10 +304,13 @@ fn in_pieces(env: &QueryEnv, sections: Vec<Section>) -> Result<Vec<Section>> {
 }
 
 /// Leaves out the sections without rows, and counts the bytes of a block that has changed.
-pub(super) fn weigh(block: &mut WriteBlock) -> Result<()> {
+pub(super) fn weigh(block: &mut WriteBlock) {
     block.sections.retain(|s| s.batch.rows > 0);
     block.bytes = block.sections.iter().map(|s| s.batch.memory_bytes()).sum();
-    // What a log entry may hold at most.
+}
+
+/// 396 for a block that is more than an entry of the log may hold.
+pub(super) fn fits_entry(block: &WriteBlock) -> Result<()> {
     if block.bytes > limits::REQUEST_BODY_BYTES {
         let text = format!(
             "views and defaults make {} bytes of one block of rows, {} are possible",

@@ -1,0 +1,23 @@
+-- Of equal extremes the earlier INSERT's stays, however many threads read the table.
+CREATE TABLE last (k UInt32, m AggregateFunction(argMax, String, DateTime)) ENGINE = AggregatingMergeTree ORDER BY k;
+INSERT INTO last SELECT number, argMaxState('first', toDateTime(1)) FROM numbers(70000) GROUP BY number;
+INSERT INTO last SELECT number, argMaxState('second', toDateTime(1)) FROM numbers(70000) GROUP BY number;
+SELECT finalizeAggregation(m) AS x, count() FROM last FINAL GROUP BY x ORDER BY x;
+OPTIMIZE TABLE last FINAL;
+SELECT finalizeAggregation(m) AS x, count() FROM last GROUP BY x ORDER BY x;
+
+-- DISTINCT keeps the order of the block, which says what a ReplacingMergeTree keeps.
+CREATE TABLE raw (k UInt32, i UInt64) ENGINE = Null;
+CREATE TABLE latest (k UInt32, i UInt64) ENGINE = ReplacingMergeTree ORDER BY k;
+CREATE MATERIALIZED VIEW once TO latest AS SELECT DISTINCT k, i FROM raw;
+INSERT INTO raw SELECT number % 10, number FROM numbers(110000);
+SELECT k, i FROM latest FINAL ORDER BY k;
+
+-- A view makes 80 MB of 8,000 rows.
+CREATE TABLE small (n UInt64) ENGINE = MergeTree ORDER BY n SETTINGS non_replicated_deduplication_window = 100;
+CREATE TABLE large (k UInt64, n UInt64, s String) ENGINE = MergeTree ORDER BY k;
+CREATE MATERIALIZED VIEW grows TO large AS SELECT n % 7 AS k, n, rightPad(toString(n), 10000, 'x') AS s FROM small;
+INSERT INTO small SELECT number FROM numbers(8000) ORDER BY ALL;
+SELECT count(), uniqExact(n), sum(length(s)) FROM large;
+INSERT INTO small SELECT number FROM numbers(8000) ORDER BY ALL;
+SELECT count(), uniqExact(n) FROM small;
