@@ -141,6 +141,9 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
     if let Some(e) = super::tuple_or_null::called(function, &args, context)? {
         return Ok(e);
     }
+    if function.plain_inside {
+        args = args.into_iter().map(|a| plain_inside(a, context)).collect::<Result<_>>()?;
+    }
     super::compare::read_seconds(function, &mut args);
     let function = super::compare::read_literal(function, &mut args, context)?;
     if OF_NUMBERS.contains(&function.name) && args.iter().any(|a| matches!(a.ty.base(), Type::Ipv4 | Type::Ipv6)) {
@@ -322,6 +325,12 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
         ty => ty.without_inner_dictionaries(),
     };
     if over_arrays && plain != e.ty { coerce(e, &plain, context) } else { Ok(e) }
+}
+
+/// See [`Function::plain_inside`].
+fn plain_inside(e: Expr, context: &EvalContext) -> Result<Expr> {
+    let plain = e.ty.without_inner_dictionaries();
+    if plain == *e.ty.without_low_cardinality() { Ok(e) } else { coerce(e, &plain, context) }
 }
 
 fn seeks_enum_in_texts(args: &[Expr]) -> bool {

@@ -10,7 +10,7 @@ use arrow::array::{Array, ArrayRef, ListArray};
 use olly_types::{Code, Error, Result, Type};
 use std::collections::HashSet;
 
-const WEIGHTED: Function = Function { arity: (4, 4), ..ARRAYS };
+const WEIGHTED: Function = Function { arity: (4, 4), plain_inside: true, ..ARRAYS };
 
 pub const FUNCTIONS: &[Function] = &[
     Function {

@@ -9,6 +9,8 @@ use arrow::array::{ArrayRef, ListArray, StructArray};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
+const SCORES: Function = Function { plain_inside: true, ..ARRAYS };
+
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "arrayROCAUC",
@@ -27,7 +29,7 @@ pub const FUNCTIONS: &[Function] = &[
             scored(a, 3, "arrayROCAUC")
         },
         eval: roc,
-        ..ARRAYS
+        ..SCORES
     },
     Function {
         name: "arrayAUCPR",
@@ -39,7 +41,7 @@ pub const FUNCTIONS: &[Function] = &[
         never_constant: |_| true,
         infer: |a| scored(a, 2, "arrayAUCPR"),
         eval: precision_recall,
-        ..ARRAYS
+        ..SCORES
     },
     Function {
         name: "arrayNormalizedGini",
@@ -60,7 +62,7 @@ pub const FUNCTIONS: &[Function] = &[
             Ok(Type::tuple([Type::Float64, Type::Float64, Type::Float64]))
         },
         eval: gini,
-        ..ARRAYS
+        ..SCORES
     },
     Function {
         name: "arrayAutocorrelation",
@@ -87,7 +89,7 @@ pub const FUNCTIONS: &[Function] = &[
             }
         },
         eval: autocorrelation,
-        ..ARRAYS
+        ..SCORES
     },
 ];
 

@@ -249,6 +249,7 @@ pub const FUNCTIONS: &[Function] = &[
             }
         },
         eval: transform,
+        plain_inside: true,
         ..BASE
     },
 ];

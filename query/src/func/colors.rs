@@ -7,8 +7,13 @@ use arrow::array::{ArrayRef, AsArray, StructArray};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
-const BASE: Function =
-    Function { family: Family::Other, arity: (1, 2), low_cardinality: LowCardinality::Plain, ..FUNCTION };
+const BASE: Function = Function {
+    family: Family::Other,
+    arity: (1, 2),
+    low_cardinality: LowCardinality::Plain,
+    plain_inside: true,
+    ..FUNCTION
+};
 
 /// A radian of a degree with the digits that ClickHouse gives it.
 const RADIAN: f64 = 0.017_453_292_51;

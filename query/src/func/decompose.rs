@@ -22,6 +22,7 @@ pub const FUNCTIONS: &[Function] = &[Function {
     examples: &["SELECT length(seriesDecomposeSTL([10, 20, 40, 10, 20, 40, 10, 20, 40], 3))"],
     infer: decomposed_type,
     eval: decomposed,
+    plain_inside: true,
     ..FUNCTION
 }];
 

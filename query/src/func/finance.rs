@@ -7,7 +7,7 @@ use crate::expr::meter;
 use arrow::array::{ArrayRef, ListArray};
 use olly_types::{Code, Error, Result, Type, Value};
 
-const BASE: Function = Function { family: Family::Math, ..FUNCTION };
+const BASE: Function = Function { family: Family::Math, plain_inside: true, ..FUNCTION };
 
 pub const FUNCTIONS: &[Function] = &[
     Function {

@@ -13,8 +13,13 @@ use std::sync::Arc;
 pub type Point = [f64; 2];
 
 /// What functions of geometries have in common.
-pub(super) const SHAPES: Function =
-    Function { family: Family::Other, arity: (1, 1), low_cardinality: LowCardinality::Plain, ..FUNCTION };
+pub(super) const SHAPES: Function = Function {
+    family: Family::Other,
+    arity: (1, 1),
+    low_cardinality: LowCardinality::Plain,
+    plain_inside: true,
+    ..FUNCTION
+};
 
 pub const FUNCTIONS: &[Function] = &[Function {
     name: "flipCoordinates",

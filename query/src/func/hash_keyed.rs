@@ -25,6 +25,7 @@ macro_rules! keyed {
             examples: &[concat!("SELECT hex(", $name, "((toUInt64(1), toUInt64(2)), 'a'))")],
             infer: |a| key_type(a).map(|()| $ty),
             eval: |c| keyed(c, $algorithm),
+            plain_inside: true,
             ..BASE
         }
     };

@@ -181,6 +181,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT mapAdd(map('a', 1), map('a', 2, 'b', 3))"],
         infer: |a| sum_type(a, "mapAdd"),
         eval: |c| sums(c, false),
+        plain_inside: true,
         ..BASE
     },
     Function {
@@ -191,6 +192,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT mapSubtract(map('a', 3), map('a', 2))"],
         infer: |a| sum_type(a, "mapSubtract"),
         eval: |c| sums(c, true),
+        plain_inside: true,
         ..BASE
     },
 ];

@@ -468,6 +468,8 @@ pub struct Function {
     pub idle_argument: Option<usize>,
     pub nulls: Nulls,
     pub low_cardinality: LowCardinality,
+    /// It is given arrays, tuples and maps without LowCardinality in them. Other functions deal with that, and some are faster by it.
+    pub plain_inside: bool,
     /// Fewest and most arguments; checked before `infer` (error 42).
     pub arity: (usize, usize),
     /// Too few arguments are error 35, not 42.
@@ -508,6 +510,7 @@ pub const FUNCTION: Function = Function {
     idle_argument: None,
     nulls: Nulls::Propagate,
     low_cardinality: LowCardinality::Dictionary,
+    plain_inside: false,
     arity: (0, usize::MAX),
     tells_too_few: false,
     infer: no_infer,

@@ -23,6 +23,8 @@ enum Norm {
     Lp,
 }
 
+const VECTORS: Function = Function { plain_inside: true, ..BASE };
+
 macro_rules! norm {
     ($norm:ident, $args:literal, $p:literal, $three:literal, $name:literal $alias:literal, $distance:literal $distance_alias:literal, $doc:literal) => {
         &[
@@ -36,7 +38,7 @@ macro_rules! norm {
                 examples: &[concat!("SELECT ", $name, "([3, 4]", $three, ")")],
                 infer: |a| norm_type(a, Norm::$norm, $name),
                 eval: |c| norm(c, Norm::$norm, $name),
-                ..BASE
+                ..VECTORS
             },
             Function {
                 name: $distance,
@@ -48,7 +50,7 @@ macro_rules! norm {
                 examples: &[concat!("SELECT ", $distance, "([1, 2], [4, 6]", $three, ")")],
                 infer: |a| distance_type(a, Norm::$norm, $distance),
                 eval: |c| distance(c, Norm::$norm, $distance),
-                ..BASE
+                ..VECTORS
             },
         ]
     };
@@ -67,7 +69,7 @@ macro_rules! normalize {
                 _ => type_of(a, |a, c| normalized(a, Norm::$norm, c)),
             },
             eval: |c| normalize(c, Norm::$norm, $name),
-            ..BASE
+            ..VECTORS
         }
     };
 }
@@ -105,7 +107,7 @@ pub const FUNCTIONS: &[Function] = &[
             Type::Array(_) => angles(c),
             _ => evaluate(c, cosine),
         },
-        ..BASE
+        ..VECTORS
     },
     Function {
         name: "arrayDotProduct",
@@ -115,7 +117,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT arrayDotProduct([1, 2, 3], [4, 5, 6])"],
         infer: |a| product_type(&a[0].ty, &a[1].ty),
         eval: dot_product,
-        ..BASE
+        ..VECTORS
     },
 ];
 

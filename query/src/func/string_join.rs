@@ -12,7 +12,6 @@ const BASE: Function = Function { family: Family::String, arity: (1, 1), ..FUNCT
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "concat",
-        aliases: &["concatAssumeInjective"],
         case_insensitive: true,
         arity: (0, usize::MAX),
         syntax: "concat(a, b, …), a || b",
@@ -21,6 +20,17 @@ pub const FUNCTIONS: &[Function] = &[
         injective: true,
         infer: concat_type,
         eval: concat,
+        ..BASE
+    },
+    Function {
+        name: "concatAssumeInjective",
+        arity: (2, usize::MAX),
+        tells_too_few: true,
+        syntax: "concatAssumeInjective(a, b, …)",
+        description: "The values' texts one after the other, of arrays and maps too.",
+        examples: &["SELECT concatAssumeInjective('a', 'b')"],
+        infer: |_| Ok(Type::String),
+        eval: concat_texts,
         ..BASE
     },
     Function {
@@ -96,6 +106,10 @@ fn concat(call: &Call<'_>) -> Result<ArrayRef> {
     if let Some(function) = joining(call.types) {
         return evaluate(call, |a, c| call_named(function, a.to_vec(), c));
     }
+    concat_texts(call)
+}
+
+fn concat_texts(call: &Call<'_>) -> Result<ArrayRef> {
     let parts = as_texts(call, 0)?;
     let parts: Vec<&BinaryViewArray> = parts.iter().map(|part| part.as_binary_view()).collect();
     append(call.rows, bytes(&parts), |row, out| {

@@ -49,6 +49,7 @@ pub const FUNCTIONS: &[Function] = &[
             other => Err(illegal(other, "timeSeriesFromGrid")),
         },
         eval: from_grid,
+        plain_inside: true,
         ..BASE
     },
     Function {
@@ -74,6 +75,7 @@ pub const FUNCTIONS: &[Function] = &[
             }
         },
         eval: outliers,
+        plain_inside: true,
         ..BASE
     },
 ];

@@ -12,6 +12,7 @@ const TUPLES: Function = Function {
     arity: (2, 2),
     nulls: Nulls::Own,
     low_cardinality: LowCardinality::Plain,
+    plain_inside: true,
     ..FUNCTION
 };
 
