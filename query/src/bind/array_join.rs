@@ -10,6 +10,7 @@ use crate::expr::Expr;
 use crate::func::EvalContext;
 use crate::plan::{Col, Lengths, Plan};
 use crate::sql::ast;
+use crate::sql::rewrite::columns_read;
 use olly_types::{Code, Error, Result, Type};
 
 /// Items that ARRAY JOIN has given rows.
@@ -23,6 +24,20 @@ pub(crate) struct Item {
     /// How that array is written where it is a part of a column (`map.keys`), or all of a Nested.
     pub part: Option<String>,
     pub expr: Expr,
+}
+
+/// Refuses the name of an array that is an alias over its own column (`splitByChar(',', s) AS s`): ClickHouse applies that to each item
+/// once more.
+fn not_of_itself(name: &str, s: &Scope<'_>) -> Result<()> {
+    let reads_it = |e: &ast::Expr| {
+        !matches!(e.kind, ast::ExprKind::Identifier(_)) && columns_read(e).iter().any(|read| read == name)
+    };
+    if !s.columns_first && s.aliases.get(name).copied().is_some_and(reads_it) {
+        return Err(Error::unsupported(format!(
+            "ARRAY JOIN of the alias {name} over its own column, without AS and another name,"
+        )));
+    }
+    Ok(())
 }
 
 impl Binder<'_> {
@@ -67,6 +82,9 @@ impl Binder<'_> {
             let Some((nested, parts)) = nested(&written, s)? else {
                 let given = self.expr(e, s)?;
                 let hides = alias.is_none() && !written.is_empty();
+                if hides && !s.is_stored {
+                    not_of_itself(&written.join("."), s)?;
+                }
                 let column = if hides { place(&written, &s.sources, false)? } else { None };
                 let part = (hides && column.is_none()).then(|| written.join("."));
                 items.push(Item { alias, array: hides.then(|| given.key()), column, part, expr: join(given)? });

@@ -1,7 +1,7 @@
 //! What a name means: a lambda's parameter, an alias, a column, or an expression of a query around, in this order.
 
 use super::hints::{unknown_name, with_brackets};
-use super::{Binder, Scope};
+use super::{Binder, Clause, Scope};
 use crate::expr::Expr;
 use crate::sql::ast;
 use crate::sql::rewrite::columns_read;
@@ -210,11 +210,20 @@ impl Binder<'_> {
             && let Some(e) = own.filter(|e| !lambda(e))
         {
             let found = s.unreplaced(|s| self.alias(&whole, e, s));
+            let renames = matches!(e.kind, ast::ExprKind::Identifier(_));
+            let fails_with = |code| renames && matches!(&found, Err(e) if e.code == code);
+            // Another name for what FROM has not made yet (`tag AS tags … ARRAY JOIN tags AS tag`) is the column there, and only there.
+            if matches!(s.forbid, Some(Clause::ArrayJoin | Clause::JoinOn))
+                && fails_with(Code::UnknownIdentifier)
+                && let Some(column) = self.column(names, s)?
+            {
+                return s.shown(column).map(Some);
+            }
             // Of names that stand for each other (`number AS x, x AS number`) one is the column.
-            let circle = s.cyclic
-                && matches!(e.kind, ast::ExprKind::Identifier(_))
-                && matches!(&found, Err(e) if e.code == Code::CyclicAliases);
-            if circle && let Some(column) = self.column(names, s)? {
+            if s.cyclic
+                && fails_with(Code::CyclicAliases)
+                && let Some(column) = self.column(names, s)?
+            {
                 // So it is for all who name it later, or the other alias would be bound over its own value.
                 if s.shares_aliases() {
                     s.cache.insert(whole, column.clone());

@@ -188,7 +188,7 @@ impl<'a> Columns<'a> {
         for c in &gone {
             super::fold::keeps(t, "DROP", &c.name)?;
             // This statement may have given a column another type, and so another id.
-            let is_of = |now: &ColumnDef, then: &ColumnDef| now.id == then.id || now.former == Some(then.id);
+            let is_of = |now: &ColumnDef, then: &ColumnDef| t.lineage(now).any(|own| own.id == then.id);
             let is_dropped =
                 |o: &ColumnDef| gone.iter().chain(self.dropped.iter().map(|(d, _)| d)).any(|g| is_of(g, o));
             let dependent = |t: &TableSchema| {

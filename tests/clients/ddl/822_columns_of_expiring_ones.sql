@@ -42,3 +42,9 @@ CREATE MATERIALIZED VIEW mv (t DateTime, body String TTL t + INTERVAL 7 DAY) ENG
 ALTER TABLE mv MODIFY QUERY SELECT t, upper(body) AS body FROM r;
 INSERT INTO r (t, body) VALUES ('2090-01-01 00:00:00', 'y');
 SELECT body FROM mv;
+
+-- Also where the statement has given the column two other types before.
+CREATE TABLE twice (k UInt8, a UInt32, b UInt32 DEFAULT a + 1) ENGINE = MergeTree ORDER BY k;
+INSERT INTO twice (k, a) VALUES (1, 10);
+ALTER TABLE twice MODIFY COLUMN a UInt64, MODIFY COLUMN a String, MODIFY COLUMN b REMOVE DEFAULT, DROP COLUMN a;
+SELECT * FROM twice;
