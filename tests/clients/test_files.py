@@ -102,6 +102,12 @@ def test_folders_of_numbers_with_zeros_before_them(db):
     assert db.rows(f"SELECT month FROM file('{db.database}/*/f.csv') ORDER BY month") == [[1], [10]]
 
 
+@pytest.mark.parametrize("value, column", [("abc", "Nullable(Int64)"), ("300", "UInt8"), ("2024-01-02%2003%3A00%3A00", "Nullable(DateTime64(6))")])
+def test_a_folder_that_is_no_value_of_its_column(db, value, column):
+    db.query(f"INSERT INTO FUNCTION file('{db.database}/k={value}/f.csv', 'CSV', 'x UInt8') VALUES (1)")
+    assert refused(db, f"SELECT k FROM file('{db.database}/*/f.csv', 'CSV', 'x UInt8, k {column}')") == 53
+
+
 def test_folders_of_partitions_are_columns(db):
     """As chDB 26.9 answers."""
     for folders, row in [("k=7/day=2020-01-01/s=a", "(1)"), ("k=8/day=2020-01-02/s=b", "(2)"), ("other/x/y", "(3)")]:

@@ -70,6 +70,7 @@ TABLES = [
     ("x Date32, y Date32, z Date32 DEFAULT 3", {"x": pa.array([None, 5], pa.date32())}),
     ("`n.t` Int8 DEFAULT 9", {"n": [{"t": -5}, None, {"t": None}]}),
     ("x String", {"x": pa.array([b"\xff\xfe"]).view(pa.string())}),
+    ("x DateTime64(3, 'Asia/Tokyo'), y DateTime64(3) DEFAULT 5", {"x": ["2024-01-02 03:04:05", None], "y": [None, "2024-01-02 03:04:05"]}),
     ("x Date", {"x": pa.array([-100], pa.date32())}),
     *((f"x {to}", {"x": pa.array([2_932_897], pa.date32())}) for to in ("Date32", "Int32")),
     *((f"x {to}", {"x": pa.array([datetime.date(2019, 4, 14)], pa.date64())}) for to in ("String", "Date32", "DateTime")),
@@ -367,3 +368,55 @@ def test_what_would_be_wrong_is_refused(db, statement, told):
     with pytest.raises(QueryError, match=told):
         db.query(statement, wait_end_of_query=1)
     assert db.query("SELECT * FROM t ORDER BY k") == before
+
+
+def of_one_resource(rows):
+    keys = pa.array([f"key {i}" for i in range(10)] * rows)
+    return pa.MapArray.from_arrays(pa.array(range(0, 10 * rows + 1, 10), pa.int32()), keys, keys)
+
+
+@pytest.mark.parametrize("column, values, options", [
+    ("Map(String, String)", lambda: of_one_resource(500_000), {}),
+    ("String", lambda: pa.array(["stack frame " * 600] * 10_000), {"use_dictionary": False, "data_page_size": 1 << 30}),
+], ids=["maps that pack to nothing", "a page of 72 MB"])
+def test_parquet_that_is_packed_well_or_has_large_pages(db, column, values, options):
+    file, values = io.BytesIO(), values()
+    parquet.write_table(pa.table({"x": values}), file, compression="zstd", **options)
+    db.query(f"CREATE TABLE t (x {column}) ENGINE = Null")
+    db.query("CREATE MATERIALIZED VIEW seen ENGINE = Memory AS SELECT count() AS n, sum(length(x)) AS items FROM t")
+    db.query("INSERT INTO t FORMAT Parquet", file.getvalue())
+    assert db.query("SELECT sum(n), sum(items) FROM seen", fmt="TSV") == f"{len(values)}\t{len(values) * len(values[0].as_py())}\n"
+
+
+def test_a_million_rows_of_many_categories(db):
+    one = pa.DictionaryArray.from_arrays(pa.repeat(pa.scalar(0, pa.int8()), 1_000_000), ["a"])
+    table, stream = pa.table({f"c{i}": one for i in range(17)}), io.BytesIO()
+    with pa.ipc.new_stream(stream, table.schema) as writer:
+        writer.write_table(table)
+    db.query(f"CREATE TABLE t ({', '.join(f'{name} String' for name in table.column_names)}) ENGINE = Null")
+    db.query("INSERT INTO t FORMAT ArrowStream", stream.getvalue())
+
+
+REQUIRED = pa.field("a", pa.int8(), nullable=False)
+
+
+@pytest.mark.parametrize("values, structure", [
+    (pa.array([{"a": 1}, None], pa.struct([REQUIRED])), "auto"),
+    (pa.array([[{"a": 1}, None]], pa.list_(pa.struct([REQUIRED]))), "auto"),
+    (pa.array([{"a": 1, "b": 2}, None], pa.struct([REQUIRED, ("b", pa.int8())])), "auto"),
+    (pa.array([{"s": {"a": 1}}, {"s": None}, None], pa.struct([("s", pa.struct([REQUIRED]))])), "auto"),
+    (pa.array([86_400_000, None], pa.timestamp("ms", "America/New_York")), "x Date"),
+], ids=str)
+def test_nulls_of_files(peer, db, tmp_path, values, structure):
+    table = pa.table({"x": values})
+    parquet.write_table(table, tmp_path / "Parquet")
+    with pa.ipc.new_stream(tmp_path / "ArrowStream", table.schema) as writer:
+        writer.write_table(table)
+    for name in ("Parquet", "ArrowStream"):
+        select = f"SELECT x, toTypeName(x) FROM format({name}, '{structure}', unhex('{(tmp_path / name).read_bytes().hex()}'))".replace("'auto', ", "")
+        assert db.query(select, fmt="TSV") == peer.run(select, "TSV")
+
+
+def test_intervals_of_arrow(db, peer):
+    select = "SELECT toIntervalSecond(3) AS s, [toIntervalNanosecond(-4)] AS ns, toIntervalDay(5) AS d"
+    assert pa.ipc.open_stream(db.raw(f"{select} FORMAT ArrowStream")).read_all() == pa.ipc.open_stream(peer.session.query(select, "ArrowStream").bytes()).read_all()

@@ -23,7 +23,7 @@ use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
-/// Bytes that values without bytes of their own (nulls, repeated words of a dictionary) may take in one batch.
+/// Bytes that values without bytes of their own (nulls, repeated FixedStrings of a dictionary) may take in one batch.
 const MAX_UNPACKED: usize = 256 << 20;
 
 /// The key of a field's metadata that tells more than its type, and what it may say.
@@ -100,7 +100,7 @@ impl<'a> Import<'a> {
                 let (ty, values) =
                     self.column(d.values(), &Field::new(field.name(), (**value).clone(), true), wanted)?;
                 // Of a String only its view is repeated.
-                self.unpack(array.len(), values.data_type().primitive_width().unwrap_or(16))?;
+                self.reserve(array.len(), values.data_type().primitive_width().unwrap_or(16))?;
                 if let DataType::FixedSizeBinary(width) = values.data_type() {
                     self.unpack(array.len(), *width as usize)?;
                 }

@@ -9,7 +9,7 @@ use arrow::array::{
 };
 use arrow::datatypes::{self as at, DataType, Field, FieldRef, Fields, Schema, SchemaRef, TimeUnit};
 use arrow_ipc::writer::{FileWriter, IpcWriteOptions, StreamWriter};
-use olly_types::ty::Wide;
+use olly_types::ty::{IntervalUnit, Wide};
 use olly_types::{Code, Error, Result, Type};
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -147,6 +147,10 @@ fn target(ty: &Type, parquet: bool, o: &FormatOptions) -> DataType {
             let zone = ty.time_zone().unwrap_or_else(|| o.text.zone.name());
             DataType::Timestamp(unit(*p), Some(zone.into()))
         }
+        Type::Interval(IntervalUnit::Second) if !parquet => DataType::Duration(TimeUnit::Second),
+        Type::Interval(IntervalUnit::Millisecond) if !parquet => DataType::Duration(TimeUnit::Millisecond),
+        Type::Interval(IntervalUnit::Microsecond) if !parquet => DataType::Duration(TimeUnit::Microsecond),
+        Type::Interval(IntervalUnit::Nanosecond) if !parquet => DataType::Duration(TimeUnit::Nanosecond),
         Type::Decimal(p, s) => DataType::Decimal128(*p, *s as i8),
         Type::Wide(Wide::Decimal(p, s)) => DataType::Decimal256(*p, *s as i8),
         Type::Nothing => DataType::Null,
@@ -255,7 +259,7 @@ pub(super) fn convert(array: &ArrayRef, ty: &Type, to: &DataType) -> Result<Arra
             let text = format!("Internal type '{ty}' is not supported for conversion into Parquet data format.");
             return Err(Error::new(Code::UnknownType, text));
         }
-        (Type::Decimal(..), _) => arrow::compute::cast(array, to).map_err(ipc)?,
+        (Type::Decimal(..) | Type::Interval(_), _) => arrow::compute::cast(array, to).map_err(ipc)?,
         (Type::Wide(w), DataType::Decimal256(p, s)) => {
             let a = array.as_fixed_size_binary_opt().ok_or_else(wrong)?;
             let values = a.iter().map(|v| v.map(|v| w.get(v))).collect::<PrimitiveArray<at::Decimal256Type>>();

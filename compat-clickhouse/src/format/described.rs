@@ -6,7 +6,7 @@ use super::row_binary::named_types;
 use super::{FormatOptions, Kind, avro_read, input, parquet_read, reader};
 use crate::input::{Held, Slice};
 use arrow::array::new_empty_array;
-use arrow::datatypes::{DataType, Field};
+use arrow::datatypes::{DataType, Field, FieldRef};
 use olly_types::budget::Reservation;
 use olly_types::text::Cursor;
 use olly_types::{Code, Error, Result, Type};
@@ -49,7 +49,7 @@ pub(super) fn columns(
 /// Where the types of Arrow's fields are Nullable.
 #[derive(Clone, Copy)]
 struct Inference {
-    /// Its tuples never are: their elements are in their place.
+    /// The elements of its tuples are in their place, and a tuple itself only where nothing in it may be missing.
     is_parquet: bool,
     /// All or none; None: where the schema lets them be so.
     all_nullable: Option<bool>,
@@ -79,7 +79,8 @@ impl Inference {
             DataType::Struct(fields) => {
                 let passed = nullable && self.is_parquet;
                 let parts = fields.iter().map(|f| Ok((Some(f.name().as_str().into()), self.of_field(f, passed)?)));
-                return Ok(optional(Type::Tuple(parts.collect::<Result<Vec<_>>>()?.into()), nullable && !passed));
+                let is_own = !passed || field.is_nullable() && !inherits && fields.iter().all(is_always_there);
+                return Ok(optional(Type::Tuple(parts.collect::<Result<Vec<_>>>()?.into()), nullable && is_own));
             }
             // It is kept as one.
             DataType::Null if self.is_parquet => Type::Int32,
@@ -87,5 +88,14 @@ impl Inference {
             plain => Import::default().column(&new_empty_array(plain), field, None)?.0,
         };
         Ok(optional(ty, nullable))
+    }
+}
+
+/// Whether Parquet calls a field required, and all that is in it.
+fn is_always_there(field: &FieldRef) -> bool {
+    match field.data_type() {
+        _ if field.is_nullable() => false,
+        DataType::Struct(fields) => fields.iter().all(is_always_there),
+        ty => !ty.is_nested(),
     }
 }

@@ -6,6 +6,7 @@
 use super::checks::crc32;
 use super::parquet_thrift::{Compact, DEPTH, FILE, Item, PAGE_HEADER};
 use olly_types::{Code, Error, Result, Type, limits};
+use parquet::arrow::ProjectionMask;
 use parquet::basic::Type as Physical;
 use parquet::file::metadata::{ColumnChunkMetaData, ParquetMetaData};
 use parquet::schema::types::ColumnDescriptor;
@@ -17,12 +18,12 @@ const FOOTER: usize = 16 << 20;
 const FOOTER_MEMORY: usize = 256 << 20;
 /// What it makes of one of the footer's structs, on average.
 const STRUCT_MEMORY: usize = 128;
-/// Largest page, unpacked.
-const PAGE: usize = 64 << 20;
-/// Most that the pages that are read side by side may unpack to.
-const PAGES: usize = 256 << 20;
-/// Values of arrays in one column of a row group: a single row may have all of them.
-const NESTED: usize = 1 << 27;
+/// Largest page, unpacked. DuckDB and fastparquet make one of a whole column of a row group. It is the query's memory.
+const PAGE: usize = 1 << 30;
+/// Values of arrays in one column of a row group: a single row may have all of them, and offsets have 32 bits.
+const NESTED: usize = i32::MAX as usize;
+/// Their bytes, where each is wider than any number.
+const WIDE_NESTED: usize = 256 << 20;
 
 const MAGIC: &[u8] = b"PAR1";
 
@@ -94,7 +95,7 @@ fn check_schema(c: &mut Compact<'_>, schema: Item) -> Result<usize> {
     Ok(paths)
 }
 
-/// What the headers of a file's pages say.
+/// What the headers of a file's pages say, of the columns that are read.
 #[derive(Default)]
 pub(super) struct Sizes {
     /// Bytes of the largest, unpacked.
@@ -103,15 +104,19 @@ pub(super) struct Sizes {
     pub values: usize,
 }
 
-/// Looks at the headers of all pages. `verify`: also at the checksums of those that have one.
+/// Looks at the headers of all pages of the columns that are `read`. `verify`: also at the checksums of those that have one.
 ///
 /// # Errors
 /// 117 for pages that lie outside of the file, are damaged, lack rows, or unpack to more than the bounds.
-pub(super) fn check_pages(file: &[u8], metadata: &ParquetMetaData, verify: bool) -> Result<Sizes> {
+pub(super) fn check_pages(
+    file: &[u8],
+    metadata: &ParquetMetaData,
+    read: &ProjectionMask,
+    verify: bool,
+) -> Result<Sizes> {
     let (mut sizes, mut left) = (Sizes::default(), file.len());
     for group in metadata.row_groups() {
-        let mut side_by_side = 0;
-        for column in group.columns() {
+        for (_, column) in group.columns().iter().enumerate().filter(|(leaf, _)| read.leaf_included(*leaf)) {
             let chunk = file.get(range_of(column, file.len())?).unwrap_or_default();
             left = left.checked_sub(chunk.len()).ok_or_else(|| bad("columns lie in each other"))?;
             let nested = column.column_descr().max_rep_level() > 0;
@@ -135,20 +140,15 @@ pub(super) fn check_pages(file: &[u8], metadata: &ParquetMetaData, verify: bool)
             if (values as i64) < group.num_rows() {
                 return Err(bad(format!("{values} values in a row group of {} rows", group.num_rows())));
             }
-            // Runs of equal values take no bytes; without them there are not many more values than bits.
-            if nested && values > NESTED.min((1 << 22) + 64 * chunk.len()) {
+            if nested && values > NESTED {
                 return Err(bad(format!("arrays of {values} values in one row group")));
             }
             // NULL, and a key of a dictionary, take the whole width once they are read.
             let width = fixed_width(column.column_descr());
-            if nested && width > Type::WIDEST_NUMBER && values.saturating_mul(width) > PAGES {
+            if nested && width > Type::WIDEST_NUMBER && values.saturating_mul(width) > WIDE_NESTED {
                 return Err(bad(format!("arrays of {values} values of {width} bytes in one row group")));
             }
-            side_by_side += 2 * largest;
             sizes.largest = sizes.largest.max(largest);
-        }
-        if side_by_side > PAGES {
-            return Err(bad(format!("pages that unpack to {side_by_side} bytes, more than {PAGES}")));
         }
     }
     Ok(sizes)

@@ -91,7 +91,6 @@ fn open(file: Bytes, held: usize, meter: Meter, verify: bool, is_needed: impl Fn
     let plain =
         ArrowReaderMetadata::load(&file, ArrowReaderOptions::new().with_skip_arrow_metadata(true)).map_err(bad)?;
     let metadata = Arc::clone(plain.metadata());
-    let sizes = check_pages(&file, &metadata, verify)?;
     let schema = &SchemaDescriptor::new(unchecked(&plain.parquet_schema().root_schema_ptr())?);
     // Texts of a dictionary are not repeated: views of its page.
     let viewed: Fields = parquet_to_arrow_schema(schema, None).map_err(bad)?.fields().iter().map(viewed).collect();
@@ -102,6 +101,7 @@ fn open(file: Bytes, held: usize, meter: Meter, verify: bool, is_needed: impl Fn
         || nodes.iter().zip(viewed.iter()).enumerate().filter(|(_, (node, _))| needs_none || is_needed(node.name()));
     let fields: Vec<FieldRef> = read().map(|(_, (node, f))| marked(node, f)).collect();
     let mask = ProjectionMask::roots(schema, read().map(|(at, _)| at));
+    let sizes = check_pages(&file, &metadata, &mask, verify)?;
     let levels = parquet_to_arrow_field_levels(schema, mask, Some(&viewed)).map_err(bad)?;
     let fixed: usize = schema.columns().iter().map(|c| fixed_width(c)).sum();
     let Some(fit) = Some(limits::ROW_BYTES as usize / fixed.max(1)).filter(|rows| *rows > 0) else {

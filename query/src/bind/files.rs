@@ -9,6 +9,7 @@ use crate::func::coerce::{coerce, with_nulls_of};
 use crate::plan::Plan;
 use crate::sql::ast;
 use arrow::array::{ArrayRef, Int64Array};
+use olly_types::error::tried;
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, UnixNanos, Value};
 use std::collections::BTreeMap;
@@ -163,12 +164,12 @@ impl Binder<'_> {
                 true => system.given(&file.format, (&data, &stored), &context, &mut held)?,
                 false => Given::from(system.read(&file.format, (&data, &stored), &context, &mut held)?),
             };
-            for (place, (key, _)) in wanted.iter().enumerate().filter(|(_, (column, _))| keys.contains(column)) {
+            for (place, (key, ty)) in wanted.iter().enumerate().filter(|(_, (column, _))| keys.contains(column)) {
                 let text =
                     || format!("The path {path} has no folder {key}=…, as the first one (use_hive_partitioning)");
                 let value = folders.get(key.as_str()).ok_or_else(|| Error::new(Code::IncorrectData, text()))?;
-                let values = repeat(&array_of(&[Value::bytes(*value)], &Type::String)?, block.rows)?;
-                block.columns.insert(place.min(block.columns.len()), (key.clone(), Type::String, values));
+                let values = repeat(&self.folder_value(key, value, ty.base())?, block.rows)?;
+                block.columns.insert(place.min(block.columns.len()), (key.clone(), ty.base().clone(), values));
             }
             if fills {
                 block = crate::insert::with_defaults(self.env, &Given { block, defaults }, wanted, &file.defaults)?;
@@ -200,6 +201,25 @@ impl Binder<'_> {
         Ok((plan, source))
     }
 
+    /// The value of a folder `key=text`. CAST would make NULL of what is none of the type, and wrap what is too large.
+    fn folder_value(&self, key: &str, text: &str, ty: &Type) -> Result<ArrayRef> {
+        let context = &self.env.context;
+        let literal = |text: &str| Expr::literal(Value::bytes(text), Type::String);
+        // A text wraps where a number does not.
+        let value = if ty.is_integer() {
+            super::call_named("toInt256", vec![literal(text)], context)
+        } else {
+            Ok(literal(text))
+        };
+        let value =
+            value.and_then(|value| super::call_named("accurateCast", vec![value, literal(&ty.to_string())], context));
+        let value = tried(value.and_then(|value| eval(&value, &[], 1, context)?.into_array(1)))?;
+        value.ok_or_else(|| {
+            let text = format!("Cannot convert the folder {key}={text} to type {ty} (use_hive_partitioning)");
+            Error::new(Code::TypeMismatch, text)
+        })
+    }
+
     /// The columns of a file, and behind them one for each other key of its path, of the type that its value seems to have.
     fn with_keys(
         &self,
@@ -225,8 +245,8 @@ impl Binder<'_> {
 
     /// Formats with types of their own may have others than those that are asked for.
     pub(super) fn as_wanted(&self, block: &mut Block, wanted: &[(String, Type)]) -> Result<()> {
+        let context = &self.env.context.for_inserted_values();
         for ((_, ty, array), (_, wanted)) in block.columns.iter_mut().zip(wanted) {
-            let context = &self.env.context;
             // Its NULL is to become 0, not the number of its first member.
             if ty.is_nullable() && ty.base().is_enum() && wanted.base().is_number() {
                 let numbers = Type::nullable(Type::Int16);

@@ -408,6 +408,11 @@ impl EvalContext {
         self.cancel.check()?;
         crate::expr::meter::turn()
     }
+    /// For the conversion of inserted values to their column's type. Unlike CAST, and whatever the settings say, that takes a time
+    /// which is out of range for the end of it.
+    pub fn for_inserted_values(&self) -> EvalContext {
+        EvalContext { modes: Modes { behind_times: BehindTimes::Ends, ..self.modes }, ..self.clone() }
+    }
     /// The type of a stored column in this query: one without a zone is in the server's, whatever the session's is.
     pub fn stored_type(&self, ty: &Type) -> Type {
         if *self.time_zone == *crate::time::SERVER.name() { ty.clone() } else { ty.in_server_zone() }

@@ -6,10 +6,10 @@ use crate::bind::{Binder, cast};
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
 use crate::expr::{Expr, ExprKind, copies, eval, may_fail, meter, metered, repeat};
-use crate::func::{BehindTimes, Column, EvalContext, Family, Modes, filler};
+use crate::func::{Column, EvalContext, Family, filler};
 use crate::sql::rewrite::expanded;
 use crate::sql::{ParseOptions, parse_expression};
-use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, UInt64Array};
+use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, Scalar, UInt64Array};
 use arrow::buffer::BooleanBuffer;
 use arrow::datatypes::UInt8Type;
 use olly_types::batch::{Batch, to_carrier};
@@ -435,7 +435,14 @@ impl Completer {
                 // Without a DEFAULT that counts, a format's NULL is the default of the data's type, cast as its other values are.
                 // That of an Enum would be the number of its first member.
                 let is_counted = from.base().is_enum() && to.base().is_number();
-                if is_counted || self.by_table.is_none_or(|counts| counts && def.default.is_some()) {
+                // ClickHouse reads the empty text under NULL as a DateTime64 of 0, and as no other time.
+                let is_unread = *from.base() == Type::String && matches!(to.base(), Type::DateTime64(..));
+                if is_unread {
+                    let any_time = Scalar::new(array_of(&[Value::bytes("2000-01-01 12:00:00")], &Type::String)?);
+                    array =
+                        arrow::compute::kernels::zip::zip(&nulls, &any_time, &array).map_err(crate::expr::internal)?;
+                }
+                if is_counted || is_unread || self.by_table.is_none_or(|counts| counts && def.default.is_some()) {
                     let both = match mask.take() {
                         Some(m) => arrow::compute::or(&m, &nulls).map_err(crate::expr::internal)?,
                         None => nulls,
@@ -467,9 +474,7 @@ impl Completer {
             return Err(Error::new(Code::TypeMismatch, text));
         }
         let rows = array.len();
-        // Unlike CAST, and whatever the settings say, this takes a time that is out of range for the end of it.
-        let modes = Modes { behind_times: BehindTimes::Ends, ..env.context.modes };
-        let mut context = EvalContext { modes, ..EvalContext::clone(&env.context) };
+        let mut context = env.context.for_inserted_values();
         // Texts are read in the context's zone, which is the session's for those of a format alone.
         if self.by_table.is_none() && to.is_or_holds(is_time) && !from.is_or_holds(is_time) {
             context.time_zone = crate::time::SERVER.name().into();
