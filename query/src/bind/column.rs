@@ -19,9 +19,12 @@ impl Binder<'_> {
         let Some(found) = place else { return self.whole_nested(names, s) };
         let (t, c) = self.among_twins(names, found, s);
         if let Some((t, c)) = holder(names, &s.sources, (t, c)) {
-            let whole = self.named_column(s, t, c)?;
-            let mut parts = names.iter().skip(1).flat_map(|name| name.split('.'));
-            return parts.try_fold(whole, |e, part| self.subcolumn(s.shown(e)?, part)).map(Some);
+            let steps: Vec<&str> = names.iter().skip(1).flat_map(|name| name.split('.')).collect();
+            let (mut e, mut left) = (self.named_column(s, t, c)?, steps.as_slice());
+            while !left.is_empty() {
+                e = self.next_part(s.shown(e)?, &mut left)?;
+            }
+            return Ok(Some(e));
         }
         if let (0, [left, right]) = (t, s.sources.as_slice())
             && !left.is_twin(right)
@@ -68,7 +71,7 @@ impl Binder<'_> {
             return Ok(None);
         }
         let whole = self.named_column(s, t, c)?;
-        parts.iter().try_fold(whole, |e, part| self.subcolumn(e, part)).map(Some)
+        self.subcolumn_at(whole, parts).map(Some)
     }
 
     /// All columns of a Nested as one array of tuples, where the names mean one.
@@ -197,6 +200,21 @@ impl Binder<'_> {
         bound
     }
 
+    /// `value.a.b`
+    pub(super) fn subcolumn_at(&self, mut e: Expr, mut steps: &[&str]) -> Result<Expr> {
+        while !steps.is_empty() {
+            e = self.next_part(e, &mut steps)?;
+        }
+        Ok(e)
+    }
+
+    /// The part of a value that the first of these steps name, which are taken off: the name of an element or a key may have dots.
+    pub(super) fn next_part(&self, e: Expr, steps: &mut &[&str]) -> Result<Expr> {
+        let (own, rest) = steps.split_at(steps_of_part(&e.ty, steps).min(steps.len()));
+        *steps = rest;
+        self.subcolumn(e, &own.join("."))
+    }
+
     /// `value.part`: a tuple's element, or one of ClickHouse's subcolumns.
     pub(super) fn subcolumn(&self, e: Expr, part: &str) -> Result<Expr> {
         let context = &self.env.context;
@@ -270,6 +288,22 @@ impl Binder<'_> {
         let ty = body.ty.clone();
         let lambda = Expr { kind: ExprKind::Lambda { parameters: vec![item], body: Arc::new(body), names: 0 }, ty };
         call_named("arrayMap", vec![lambda, e], context)
+    }
+}
+
+/// How many of the steps are the name of one part of a type's values.
+fn steps_of_part(ty: &Type, steps: &[&str]) -> usize {
+    match ty.base().unnamed() {
+        Type::Array(item) => steps_of_part(item, steps),
+        Type::Map(key, _) if key.base().is_string() && steps.first().is_some_and(|s| s.starts_with("key_")) => {
+            steps.len()
+        }
+        Type::Tuple(elements) => {
+            let names = elements.iter().filter_map(|(name, _)| name.as_deref());
+            let taken = names.map(|name| name.split('.').collect::<Vec<_>>()).filter(|own| steps.starts_with(own));
+            taken.map(|own| own.len()).max().unwrap_or(1)
+        }
+        _ => 1,
     }
 }
 

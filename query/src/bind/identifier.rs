@@ -74,9 +74,9 @@ impl Binder<'_> {
             }
             let Some(mut e) = self.try_identifier(head, s)? else { continue };
             // An alias that has no such part leaves it to the column of its name.
-            if let ([alias], [part, ..]) = (head, tail)
+            if let [alias] = head
                 && s.aliases.contains_key(*alias)
-                && self.subcolumn(e.clone(), part).is_err()
+                && self.next_part(e.clone(), &mut &*tail).is_err()
                 && let Some(column) = self.column(head, s)?
             {
                 e = s.shown(column)?;
@@ -92,9 +92,11 @@ impl Binder<'_> {
             }
             // What a Nested does not have is an unknown name, not an unknown element.
             let nested = super::array_join::nested(head, s)?.is_some();
-            for (at, part) in (cut..).zip(tail) {
+            let mut left = tail;
+            while !left.is_empty() {
+                let at = steps.len() - left.len();
                 let has_text_keys = matches!(e.ty.unnamed(), Type::Map(key, _) if key.base().is_string());
-                match self.subcolumn(e, part) {
+                match self.next_part(e, &mut left) {
                     Err(missing) if nested && missing.code == Code::BadArguments => {
                         return Err(unknown_name(&names, s));
                     }
@@ -114,11 +116,8 @@ impl Binder<'_> {
             }
             return Ok(e);
         }
-        if let Some((mut e, known)) = around {
-            for part in names.iter().skip(known) {
-                e = self.subcolumn(e, part)?;
-            }
-            return Ok(e);
+        if let Some((e, known)) = around {
+            return self.subcolumn_at(e, names.get(known..).unwrap_or_default());
         }
         let is_alone = self.depth.get() == 1 && matches!(s.sources.as_slice(), [t] if t.own_name() == Some("one"));
         if let ([name], [part]) = (names.as_slice(), parts)
@@ -154,7 +153,7 @@ impl Binder<'_> {
     /// `v.k` of a lambda's parameter or an alias `v`: these come before a table of that name, and before a column `v.k`.
     fn part_of_name<'q>(&self, names: &[&str], s: &mut Scope<'q>) -> Result<Option<Expr>> {
         let [first, parts @ ..] = names else { return Ok(None) };
-        let part = |value: Expr| parts.iter().try_fold(value, |value, part| self.subcolumn(value, part));
+        let part = |value: Expr| self.subcolumn_at(value, parts);
         if parts.is_empty() {
             return Ok(None);
         }

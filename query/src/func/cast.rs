@@ -483,7 +483,11 @@ fn tuple(
         .and_then(|i| array.as_struct().columns().get(i).zip(own.get(i)))
     {
         Some((values, (_, own))) => convert(values, own, ty, context, on_error),
-        None => crate::expr::repeat(&array_of(&[Value::default_of(ty)], ty)?, array.len()),
+        None => {
+            // ClickHouse's is 0 also of an Enum that has no such member, and cannot be shown then.
+            let blank = Value::zero_of(ty).unwrap_or_else(|_| Value::default_of(ty));
+            crate::expr::repeat(&array_of(&[blank], ty)?, array.len())
+        }
     };
     let columns = places.into_iter().zip(wanted).map(element).collect::<Result<_>>()?;
     let DataType::Struct(fields) = to.carrier() else { return Err(impossible(from, to)) };

@@ -328,10 +328,10 @@ fn to_snowflake(call: &Call<'_>) -> Result<ArrayRef> {
     let per_second = call.types[0].scale().map_or(1, |p| 10i128.pow(u32::from(p)));
     // Finer times are rounded as floats, as in ClickHouse.
     let milliseconds = |ticks: i128| match per_second {
-        1..=1000 => ticks * (1000 / per_second),
-        _ => (ticks as f64 * (1000.0 / per_second as f64)).round() as i128,
+        1..=1000 => ticks * (1000 / per_second) - epoch,
+        _ => (ticks as f64 * (1000.0 / per_second as f64) - epoch as f64).round() as i128,
     };
-    let id = |r| ((milliseconds(times.get(r)) - epoch) << SEQUENCE) as u64;
+    let id = |r| (milliseconds(times.get(r)) << SEQUENCE) as u64;
     Ok(array((0..call.rows).map(id).collect::<Vec<u64>>()))
 }
 

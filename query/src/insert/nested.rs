@@ -5,7 +5,7 @@ use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::ty::carrier_field;
 use olly_types::value::array_of;
-use olly_types::{Code, Error, Result, Type, Value};
+use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
 /// `n` of an array column `n.a`.
@@ -20,7 +20,7 @@ pub(super) fn like_others(schema: &TableSchema, at: usize, arrays: &[Option<Arra
     let (Some(name), Type::Array(item)) = (structure(def), &def.ty) else { return Ok(None) };
     let mut others = schema.columns.iter().zip(arrays).filter(|(c, _)| structure(c) == Some(name));
     let Some(other) = others.find_map(|(_, a)| a.as_ref()?.as_list_opt::<i32>()) else { return Ok(None) };
-    let one = array_of(&[Value::default_of(item)], item)?;
+    let one = array_of(&[crate::func::filler(item)], item)?;
     let items = metered::take(&one, &UInt32Array::from(vec![0; other.values().len()])).map_err(internal)?;
     let list = ListArray::try_new(carrier_field("item", item), other.offsets().clone(), items, None);
     Ok(Some(Arc::new(list.map_err(internal)?)))

@@ -440,3 +440,4 @@ SELECT u8 % 9 AS k, count() AS c, count() AS a FROM typed GROUP BY k ORDER BY k 
 SELECT if(true, toFixedString('ab', 4), 'x'), multiIf(true, toFixedString('ab', 4), 'x'), multiIf(true, fs, 'x'), multiIf(b, toFixedString('ab', 4), 'x') FROM typed ORDER BY id LIMIT 1 OFFSET 3;
 
 SELECT quantileBFloat16(toDateTime(4294967295)), quantileBFloat16Weighted(toDateTime(4294967295), 2), quantileBFloat16(toDate(65535));
+SELECT dateTime64ToSnowflakeID(t, 9223372036854775807), dateTime64ToSnowflakeID(t + 1, 4611686018427387904), dateTime64ToSnowflakeID(t + 1700000000, 1288834974657) FROM (SELECT toDateTime64(0, 9, 'UTC') AS t);

@@ -97,7 +97,12 @@ impl Binder<'_> {
             let left = known.clone().map_or_else(|| column(s), Ok)?;
             let narrow = narrower(&left.ty, &right.ty).filter(|_| all_meet);
             let keys = narrow.is_some().then(|| (left.clone(), right.clone()));
-            let ty = narrow.map_or_else(|| common_type(&[left.ty.clone(), right.ty.clone()]), Ok)?;
+            let mut types = [left.ty.clone(), right.ty.clone()];
+            // Of Bool and UInt8 the first is the common one, and a RIGHT JOIN shows the right table's keys.
+            if way.optional == [true, false] && types.iter().any(|ty| *ty.base() == Type::Bool) {
+                types.reverse();
+            }
+            let ty = narrow.map_or_else(|| common_type(&types), Ok)?;
             let cut = |e: Expr, ty: &Type| if keys.is_some() { cast(e, ty, &self.env.context) } else { Ok(e) };
             for &(t, c) in &stands {
                 let e = self.source_column(s, t, c)?;

@@ -1,0 +1,27 @@
+-- Keys of maps and names of elements may have dots.
+CREATE TABLE t (k UInt8, m Map(String, String), n Map(String, Nullable(UInt8)), p Map(String, Tuple(a UInt8)), q Tuple(`service.name` Nullable(String), service Tuple(id UInt8)), ar Array(Tuple(`x.y` UInt8))) ENGINE = MergeTree ORDER BY k;
+INSERT INTO t VALUES (1, {'http.method': 'GET', 'body': 'abc', 'body.size': '77'}, {'a': NULL, 'a.null': 5}, {'x': (1), 'x.a': (2)}, ('shop', (3)), [(4), (5)]);
+SELECT m.`key_body.size`, m.`key_http.method`, m.key_body, n.key_a.null, p.key_x.a FROM t;
+SELECT `m.key_body.size`, t.m.key_http.method FROM t;
+SELECT q.`service.name`, q.service.id, q.service.name.null, ar.`x.y`, ar.x.y FROM t;
+SELECT e.`x.y` FROM t ARRAY JOIN ar AS e;
+SELECT q.`service.name` FROM (SELECT q FROM t);
+SELECT q AS own, own.`service.name`, arrayMap(e -> e.x.y, ar) FROM t;
+SELECT q.`service.other` FROM t;
+
+-- What rows have of a column of a Nested, or of a tuple, that they were not given.
+CREATE TABLE e (k UInt8, n Nested(a UInt8, d Date32)) ENGINE = MergeTree ORDER BY k;
+INSERT INTO e (k, n.a) VALUES (1, [1]);
+ALTER TABLE e ADD COLUMN n.b Array(Enum8('p' = 3)), ADD COLUMN n.c Array(Enum8('p' = -1, 'q' = 0)), ADD COLUMN n.e Array(Date32), ADD COLUMN c Tuple(d Date32);
+ALTER TABLE e ADD COLUMN n.f Array(Nullable(String)), ADD COLUMN n.g Array(LowCardinality(String)), ADD COLUMN n.h Array(Array(UInt8)), ADD COLUMN n.i Array(FixedString(2)), ADD COLUMN n.j Array(DateTime64(3, 'Asia/Tokyo'));
+ALTER TABLE e ADD COLUMN n.l Array(Map(String, UInt8)), ADD COLUMN n.m Array(Tuple(a UUID, b Decimal(9, 2))), ADD COLUMN day Date32;
+SELECT * FROM e;
+SELECT count() FROM e ARRAY JOIN n WHERE n.c = 'p' AND n.b = 'p';
+OPTIMIZE TABLE e FINAL;
+SELECT * FROM e;
+SELECT CAST(tuple(1) AS Tuple(a UInt8))::Tuple(a UInt8, b Enum8('p' = -1, 'q' = 0));
+
+-- Of Bool and UInt8 a RIGHT JOIN takes the right one.
+SELECT * FROM (SELECT true AS k) AS l RIGHT JOIN (SELECT materialize(2) AS k) AS r USING k;
+SELECT * FROM (SELECT 1 AS k) AS l RIGHT JOIN (SELECT materialize(true) AS k) AS r USING k;
+SELECT * FROM (SELECT materialize(true) AS k) AS l FULL JOIN (SELECT materialize(1) AS k) AS r USING k;
