@@ -139,7 +139,7 @@ def steps(rng):
             yield Step("let go", f"TRUNCATE TABLE idle{idle}", (f"idle{idle}",), needed=True)
             idle = 1 - idle
         elif kind == "wide":
-            # The new rows of this UPDATE are more than a statement holds (32 MiB), so they are staged.
+            # The new rows of this UPDATE are more than a statement holds (28 MiB), so they are staged.
             yield Step("truncate", "TRUNCATE TABLE wide", ("wide",), needed=True)
             yield Step("fill", "INSERT INTO wide SELECT 0, number, 0, repeat(toString(number + 1000), 10000) FROM numbers(1000)", ("wide",), needed=True)
             # One kill may leave them staged, and another come while they are claimed.

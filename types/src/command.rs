@@ -116,6 +116,9 @@ pub struct Rewrite {
     pub staging: Staging,
 }
 
+/// Bytes of rows that one entry takes however badly they pack: a record of the log has half a segment at most.
+pub const SAFE_ENTRY_BYTES: u64 = crate::limits::WAL_SEGMENT_BYTES / 16 * 7;
+
 /// How rows come that are too many for one entry: first under a label, where no query sees them, then all at once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Staging {

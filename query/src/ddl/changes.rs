@@ -8,7 +8,7 @@ use crate::expr::metered;
 use arrow::array::{ArrayRef, AsArray, BooleanArray, FixedSizeBinaryArray, RecordBatch, UInt32Array};
 use olly_types::batch::{MOST_ROWS, concatenated, value_bytes};
 use olly_types::budget::Reservation;
-use olly_types::command::{Rewrite, Section, Staging};
+use olly_types::command::{Rewrite, SAFE_ENTRY_BYTES, Section, Staging};
 use olly_types::partition::Partitions;
 use olly_types::rows::{Place, RowSet};
 use olly_types::schema::TableSchema;
@@ -18,8 +18,6 @@ use std::sync::Arc;
 
 /// New rows of several parts that one command brings, and the bits of those that it takes.
 const COMMAND_BYTES: u64 = 16 << 20;
-/// New rows that are held here. Beyond these bytes, a quarter of the query's memory, or [`MOST_ROWS`] rows, they wait in the store.
-const HELD_BYTES: u64 = 32 << 20;
 
 /// What is to be changed, by part.
 pub(super) struct Changes {
@@ -29,6 +27,7 @@ pub(super) struct Changes {
     held: Reservation,
     /// Bytes of the new rows that are held here.
     bytes: u64,
+    /// Beyond these, or [`MOST_ROWS`] rows, they wait in the store.
     most_bytes: u64,
     /// How many come, here and in the store.
     coming: u64,
@@ -75,7 +74,7 @@ impl Changes {
             parts: BTreeMap::new(),
             held,
             bytes: 0,
-            most_bytes: HELD_BYTES.min(env.memory.limit() / 4),
+            most_bytes: SAFE_ENTRY_BYTES.min(env.memory.limit() / 4),
             coming: 0,
             staged: None,
             is_found_once: false,

@@ -5,8 +5,8 @@
 
 use crate::exec::QueryEnv;
 use arrow::array::ArrayRef;
-use olly_types::batch::{MOST_ROWS, values_fit_pages};
-use olly_types::command::{Move, Rewrite, Section, Staging};
+use olly_types::batch::{MOST_ROWS, used_bytes, values_fit_pages};
+use olly_types::command::{Move, Rewrite, SAFE_ENTRY_BYTES, Section, Staging};
 use olly_types::rows::RowSet;
 use olly_types::schema::TableSchema;
 use olly_types::{Code, ColumnId, Error, GroupId, PartId, Result};
@@ -68,6 +68,16 @@ impl Staged {
         let rows = arrays.first().map_or(0, |a| a.len());
         if rows == 0 {
             return Ok(());
+        }
+        let own: u64 = arrays.iter().map(used_bytes).sum();
+        if rows > 1 && own > SENT_BYTES {
+            let (first, second) =
+                arrays.iter().map(|a| (a.slice(0, rows / 2), a.slice(rows / 2, rows - rows / 2))).unzip();
+            self.add(group, first)?;
+            return self.add(group, second);
+        }
+        if self.groups.get(&group).is_some_and(|(_, bytes)| bytes + own > SAFE_ENTRY_BYTES) {
+            self.send(group)?;
         }
         let columns: Vec<(ColumnId, ArrayRef)> = self.columns.iter().copied().zip(arrays).collect();
         let section = section_of(&self.schema, rows, &columns)?;

@@ -176,11 +176,12 @@ fn reached_from(env: &QueryEnv, table: &Arc<TableSchema>) -> Vec<Arc<TableSchema
 }
 
 /// The blocks with the rows of all views that follow their tables, without those that no table keeps. It ends behind the first that
-/// [`fits_entry`] refuses.
+/// has more than `most_bytes` then.
 pub(super) async fn with_views(
     env: &Arc<QueryEnv>,
     blocks: Vec<WriteBlock>,
     followers: &Arc<Followers>,
+    most_bytes: u64,
 ) -> Result<Vec<WriteBlock>> {
     if !followers.exist() && !are_followed(&*env.shared.catalog, &blocks) {
         return Ok(blocks);
@@ -190,7 +191,7 @@ pub(super) async fn with_views(
         let (mut done, mut held) = (Vec::<WriteBlock>::with_capacity(blocks.len()), env.memory.empty());
         for block in blocks {
             match done.last() {
-                Some(last) if fits_entry(last).is_err() => break,
+                Some(last) if last.bytes > most_bytes => break,
                 last => held.grow(last.map_or(0, |last| last.bytes))?,
             }
             done.push(with_rows_of_views(&env, block, &followers)?);
@@ -309,17 +310,14 @@ pub(super) fn weigh(block: &mut WriteBlock) {
     block.bytes = block.sections.iter().map(|s| s.batch.memory_bytes()).sum();
 }
 
-/// 396 for a block that is more than an entry of the log may hold.
-pub(super) fn fits_entry(block: &WriteBlock) -> Result<()> {
-    if block.bytes > limits::REQUEST_BODY_BYTES {
-        let text = format!(
-            "views and defaults make {} bytes of one block of rows, {} are possible",
-            block.bytes,
-            limits::REQUEST_BODY_BYTES
-        );
-        return Err(Error::new(Code::TooManyRowsOrBytes, text));
-    }
-    Ok(())
+/// The most that a block may have which cannot be cut. It fits an entry of the log if it packs well.
+pub(super) const UNCUT_BYTES: u64 = limits::REQUEST_BODY_BYTES;
+
+/// The error for a block of more.
+pub(super) fn too_large(block: &WriteBlock) -> Error {
+    let text =
+        format!("views and defaults make {} bytes of one block of rows, {UNCUT_BYTES} are possible", block.bytes);
+    Error::new(Code::TooManyRowsOrBytes, text)
 }
 
 /// The rows as a part of their table has them, folded and sorted, once all views have seen them as they came.

@@ -5,7 +5,7 @@ use super::ids::{BlockId, Ids, PIECE_BYTES, of_cancelled};
 use super::partitions::{Touched, check_keys};
 use super::routing::{by_routing, is_routed_apart};
 use super::temporary::Added;
-use super::views::{Followers, fits_entry, with_views};
+use super::views::{Followers, UNCUT_BYTES, too_large, with_views};
 use crate::engine::{BlockSink, Given};
 use crate::exec::QueryEnv;
 use crate::expr::metered;
@@ -13,7 +13,7 @@ use crate::sql::ast;
 use arrow::array::{Array, ArrayRef, AsArray, StructArray, UInt32Array};
 use async_trait::async_trait;
 use olly_types::batch::{Batch, BatchColumn, dictionary_of, to_stored, value_bytes};
-use olly_types::command::Section;
+use olly_types::command::{SAFE_ENTRY_BYTES, Section};
 use olly_types::hash::hash64;
 use olly_types::port::{Patience, WriteBlock};
 use olly_types::schema::{Engine, TableSchema};
@@ -418,13 +418,14 @@ impl Writer {
         let mut piece_rows = if place.spread == Spread::Whole { rows } else { 1 };
         loop {
             let blocks = blocks_of(&self.completer.schema, rows, &columns, id.as_ref(), place)?;
-            let blocks = with_views(&self.env, blocks, &self.followers).await?;
-            let Some(last) = blocks.last() else { return Ok(blocks) };
-            if piece_rows == 1 || fits_entry(last).is_ok() {
-                return fits_entry(last).map(|()| blocks);
+            let most = if piece_rows == 1 { UNCUT_BYTES } else { SAFE_ENTRY_BYTES };
+            let blocks = with_views(&self.env, blocks, &self.followers, most).await?;
+            let Some(large) = blocks.iter().find(|block| block.bytes > most) else { return Ok(blocks) };
+            if piece_rows == 1 {
+                return Err(too_large(large));
             }
             // By a power of two, so that a retry whose views make a little more or less is cut in the same places.
-            let pieces = last.bytes.div_ceil(limits::REQUEST_BODY_BYTES).next_power_of_two();
+            let pieces = large.bytes.div_ceil(most).next_power_of_two();
             piece_rows = piece_rows.div_ceil(pieces as usize);
             place.spread = Spread::Cut(piece_rows);
             id.iter_mut().for_each(|id| id.cut_into(piece_rows));

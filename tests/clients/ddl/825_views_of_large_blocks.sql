@@ -21,3 +21,15 @@ INSERT INTO small SELECT number FROM numbers(8000) ORDER BY ALL;
 SELECT count(), uniqExact(n), sum(length(s)) FROM large;
 INSERT INTO small SELECT number FROM numbers(8000) ORDER BY ALL;
 SELECT count(), uniqExact(n) FROM small;
+
+-- Less, which does not pack.
+CREATE MATERIALIZED VIEW noise ENGINE = MergeTree ORDER BY k AS SELECT k, randomString(20000 + i % 2) AS s FROM raw;
+INSERT INTO raw SELECT number, number FROM numbers(2000);
+SELECT count(), sum(length(s)) FROM noise;
+
+-- Folded rows of more bytes than an entry has.
+CREATE TABLE wide (k UInt16, s SimpleAggregateFunction(max, String)) ENGINE = AggregatingMergeTree ORDER BY k;
+INSERT INTO wide SELECT number, randomString(300000 + number % 2) FROM numbers(300);
+INSERT INTO wide SELECT number, '' FROM numbers(300);
+OPTIMIZE TABLE wide FINAL;
+SELECT count(), sum(length(s)) FROM wide;
