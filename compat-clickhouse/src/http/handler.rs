@@ -26,8 +26,8 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
-/// Bytes of a multipart body.
-const MULTIPART_BYTES: usize = limits::REQUEST_BODY_BYTES as usize;
+/// Bytes of a multipart body, which is held whole, of the server's memory.
+const MULTIPART_BYTES: usize = 1 << 30;
 
 /// Answers a request. `whole`: an error where the end of its long URL could not be given back to it.
 pub async fn handle(
@@ -161,7 +161,7 @@ async fn run(
     let mut held = service.budget.reserve(0)?;
     if let Some(boundary) = &boundary {
         if !raw.gather(MULTIPART_BYTES, &mut held).await? {
-            return Err(Error::new(Code::QueryIsTooLarge, "a multipart body is too large"));
+            return Err(Error::new(Code::QueryIsTooLarge, "A multipart body may have 1 GiB at most"));
         }
         let fields = multipart::parse(raw.buffered(), boundary)?;
         raw = BodyInput::read(Vec::new(), service.budget.empty());

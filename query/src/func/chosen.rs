@@ -6,11 +6,13 @@ use super::num::illegal;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::{internal, metered};
 use crate::typing::common_type;
-use arrow::array::{ArrayRef, BooleanArray};
+use arrow::array::{ArrayRef, AsArray, BooleanArray};
 use arrow::compute::kernels::cmp;
+use arrow::datatypes::{DataType, Float32Type, Float64Type};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::cmp::Ordering;
+use std::sync::Arc;
 
 pub const FUNCTIONS: &[Function] = &[
     Function {
@@ -29,7 +31,7 @@ pub const FUNCTIONS: &[Function] = &[
         eval: |c| {
             let (x, low, high) = (value(c, 0)?, value(c, 1)?, value(c, 2)?);
             let less = |a: &ArrayRef, b: &ArrayRef| match is_flat(c.result.base()) {
-                true => cmp::lt(a, b).map_err(internal),
+                true => cmp::lt(&with_one_zero(a), &with_one_zero(b)).map_err(internal),
                 false => super::pairs::beats(a, b, c.result, Ordering::Less),
             };
             if less(&high, &low)?.true_count() > 0 {
@@ -88,4 +90,13 @@ fn is_same(a: &Value, b: &Value) -> bool {
 /// An argument in the type of the result.
 fn value(call: &Call<'_>, i: usize) -> Result<ArrayRef> {
     coerce_in(&call.array(i)?, &call.types[i], call.result, call.context)
+}
+
+/// Floats with 0 for -0, which Arrow's comparisons take for less.
+fn with_one_zero(array: &ArrayRef) -> ArrayRef {
+    match array.data_type() {
+        DataType::Float32 => Arc::new(array.as_primitive::<Float32Type>().unary::<_, Float32Type>(|x| x + 0.0)),
+        DataType::Float64 => Arc::new(array.as_primitive::<Float64Type>().unary::<_, Float64Type>(|x| x + 0.0)),
+        _ => Arc::clone(array),
+    }
 }

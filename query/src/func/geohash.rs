@@ -165,8 +165,8 @@ fn cover(call: &Call<'_>) -> Result<ArrayRef> {
         let axis = |from: f64, to: f64, end: f64, bits: u32| {
             let step = 2.0 * end / (1u64 << bits) as f64;
             let (from, to) = (from.max(-end), to.min(end));
-            let start = (from / step).floor() * step;
-            (start, step, if to < from { None } else { Some(((to - start) / step).ceil()) })
+            let first = (from / step).floor();
+            (first * step, step, if to < from { None } else { Some((to / step).ceil() - first) })
         };
         let (x, dx, columns) = axis(left, right, 180.0, (5 * length).div_ceil(2));
         let (y, dy, rows) = axis(low, high, 90.0, 5 * length / 2);

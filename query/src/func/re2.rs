@@ -14,6 +14,16 @@ const WORD: &str = "0-9A-Za-z_";
 
 /// The pattern in the syntax of the `regex` crate, or what is wrong with it.
 pub fn to_regex(pattern: &str) -> Result<String, String> {
+    rewritten(pattern, "(")
+}
+
+/// The same for who only asks whether it matches: groups without a name keep nothing, and so do not count in [`compiled`].
+pub fn without_groups(pattern: &str) -> Result<String, String> {
+    rewritten(pattern, "(?:")
+}
+
+/// `opening`: that of a plain group.
+fn rewritten(pattern: &str, opening: &str) -> Result<String, String> {
     let mut out = String::with_capacity(pattern.len() + 16);
     let mut chars = pattern.chars().peekable();
     // Whether a repetition has just ended: another one directly after it is an error.
@@ -23,7 +33,8 @@ pub fn to_regex(pattern: &str) -> Result<String, String> {
         match c {
             '\\' => escape(&mut chars, &mut out)?,
             '[' => class(&mut chars, &mut out)?,
-            '(' => group(&mut chars, &mut out)?,
+            '(' if chars.next_if_eq(&'?').is_some() => group(&mut chars, &mut out)?,
+            '(' => out.push_str(opening),
             '*' | '+' | '?' => {
                 if again {
                     return Err(format!("bad repetition operator: {c}"));
@@ -88,13 +99,9 @@ fn repetition(chars: &Peekable<Chars<'_>>) -> Option<String> {
     (fine && closed).then(|| format!("{text}}}"))
 }
 
-/// What follows `(`: flags that only the crate knows are refused.
+/// What follows `(?`: flags that only the crate knows are refused.
 fn group(chars: &mut Peekable<Chars<'_>>, out: &mut String) -> Result<(), String> {
-    out.push('(');
-    if chars.next_if_eq(&'?').is_none() {
-        return Ok(());
-    }
-    out.push('?');
+    out.push_str("(?");
     if matches!(chars.peek(), Some('P' | '<')) {
         return Ok(());
     }

@@ -257,13 +257,18 @@ pub(super) fn regex_of(pattern: &[u8], any_case: bool) -> Result<Regex> {
 }
 
 fn regex_in(pattern: &str, bytes: bool, any_case: bool) -> Result<Regex> {
+    built(pattern, super::re2::to_regex(pattern), bytes, any_case)
+}
+
+/// `read`: the pattern in the syntax of the library.
+fn built(pattern: &str, read: Result<String, String>, bytes: bool, any_case: bool) -> Result<Regex> {
     let bad = |e: &dyn std::fmt::Display| {
         Error::new(
             Code::CannotParseRegexp,
             format!("OptimizedRegularExpression: cannot compile re2: {pattern}, error: {e}"),
         )
     };
-    let mut read = super::re2::to_regex(pattern).map_err(|e| bad(&e))?;
+    let mut read = read.map_err(|e| bad(&e))?;
     if bytes {
         let byte = |c: char| if c.is_ascii() { c.to_string() } else { format!("\\x{:02X}", u32::from(c)) };
         read = read.chars().map(byte).collect();
@@ -276,12 +281,15 @@ fn regex_in(pattern: &str, bytes: bool, any_case: bool) -> Result<Regex> {
 fn compile(pattern: &[u8]) -> Result<Regex> {
     regex_of(pattern, false)
 }
-fn compile_any_case(pattern: &[u8]) -> Result<Regex> {
+
+/// For who only asks whether it matches.
+fn compile_test(pattern: &[u8], any_case: bool) -> Result<Regex> {
+    let (text, bytes) = characters(pattern);
     // As in LIKE a text that is no UTF-8 is looked for and not found.
-    if std::str::from_utf8(pattern).is_err() && !pattern.iter().any(|b| b"^$.[]()?*+{}|\\".contains(b)) {
+    if any_case && bytes && !pattern.iter().any(|b| b"^$.[]()?*+{}|\\".contains(b)) {
         return regex_in("$.", true, false);
     }
-    regex_of(pattern, true)
+    built(&text, super::re2::without_groups(&text), bytes, any_case)
 }
 
 /// A LIKE pattern as a regular expression, as ClickHouse makes it: what `%` at an end stands for may be no UTF-8, for it is no part of
@@ -399,8 +407,11 @@ fn like(call: &Call<'_>, any_case: bool, not: bool) -> Result<ArrayRef> {
 
 fn matches(call: &Call<'_>, any_case: bool, not: bool) -> Result<ArrayRef> {
     let (texts, patterns) = (Texts::of(call, 0)?, Texts::of(call, 1)?);
-    let mut compiled =
-        Patterns::new(call.context, patterns.is_const(), if any_case { compile_any_case } else { compile });
+    let mut compiled = Patterns::new(
+        call.context,
+        patterns.is_const(),
+        if any_case { |p| compile_test(p, true) } else { |p| compile_test(p, false) },
+    );
     let mut out = Vec::with_capacity(call.rows);
     for row in 0..call.rows {
         out.push(compiled.get(patterns.get(row))?.is_match(texts.get(row)) != not);

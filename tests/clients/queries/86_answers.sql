@@ -441,3 +441,5 @@ SELECT if(true, toFixedString('ab', 4), 'x'), multiIf(true, toFixedString('ab', 
 
 SELECT quantileBFloat16(toDateTime(4294967295)), quantileBFloat16Weighted(toDateTime(4294967295), 2), quantileBFloat16(toDate(65535));
 SELECT dateTime64ToSnowflakeID(t, 9223372036854775807), dateTime64ToSnowflakeID(t + 1, 4611686018427387904), dateTime64ToSnowflakeID(t + 1700000000, 1288834974657) FROM (SELECT toDateTime64(0, 9, 'UTC') AS t);
+SELECT clamp(-0., 0, 3), clamp(0., -3, -0.), clamp(materialize(toFloat32(-0.)), 0, 3), length(geohashesInBox(-1.5, 0.1, 1e-20, 40.81, 4));
+SELECT match('a,b,c,d,e,f,g,h,', repeat('([^,]{0,1000}),', 8)), match('pod-229-x', arrayStringConcat(arrayMap(i -> '(^pod-' || toString(i) || '-.*$)', range(230)), '|'));
