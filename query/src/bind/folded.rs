@@ -10,6 +10,7 @@ use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast, eleme
 use crate::agg::combinator::{Combined, resolve, state::merging};
 use crate::exec::fold::Stay;
 use crate::expr::{Expr, ExprKind};
+use crate::insert::nested_of;
 use crate::plan::{AggCall, Bound, Col, ColId, Fold, Plan, Scan, SortKey};
 use crate::sql::expression_of;
 use crate::sql::rewrite::columns_read;
@@ -487,8 +488,8 @@ impl Binder<'_> {
 /// The columns of the Nested table `…Map` that a column is of, if its values are summed by key, and how many of them are keys: the
 /// first, and those whose names end in ID, Key or Type.
 pub(crate) fn map_to_sum<'a>(all: &'a [ColumnDef], def: &ColumnDef) -> Option<(Vec<&'a ColumnDef>, usize)> {
-    let (table, _) = def.name.split_once('.').filter(|(table, _)| table.ends_with("Map"))?;
-    let own = |c: &&ColumnDef| !c.hidden && c.is_stored() && c.name.split_once('.').is_some_and(|(t, _)| t == table);
+    let table = nested_of(def).filter(|table| table.ends_with("Map"))?;
+    let own = |c: &&ColumnDef| c.is_stored() && nested_of(c) == Some(table);
     let nested: Vec<&ColumnDef> = all.iter().filter(own).collect();
     let mut keys = 0;
     for (i, c) in nested.iter().enumerate() {

@@ -48,9 +48,7 @@ fn too_deep() -> Error {
 impl Binder<'_> {
     pub(super) fn identifier<'q>(&self, parts: &[ast::Ident], s: &mut Scope<'q>) -> Result<Expr> {
         let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
-        if let [name] = names.as_slice()
-            && let Some(e) = s.replacement(name)
-        {
+        if let Some(e) = s.replacement(&names) {
             return s.unreplaced(|s| self.expr(e, s));
         }
         if let Some(e) = self.part_of_name(&names, s)? {

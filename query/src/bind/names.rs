@@ -70,9 +70,7 @@ fn has(source: &super::Source, names: &[&str]) -> bool {
 impl crate::sql::Namer for Names<'_, '_> {
     fn identifier(&mut self, parts: &[ast::Ident]) -> String {
         let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
-        if let [name] = names.as_slice()
-            && let Some(e) = self.scope.replacement(name)
-        {
+        if let Some(e) = self.scope.replacement(&names) {
             return crate::sql::column_name_with(e, &mut &self.scope.secrets);
         }
         if names.len() == 1 || self.says_no_table(&names) || self.scope.items.iter().any(|i| self.hides(i, &names)) {

@@ -43,8 +43,9 @@ impl Binder<'_> {
 
 impl<'q> Scope<'q> {
     /// What stands in the place of a name here.
-    pub(super) fn replacement(&self, name: &str) -> Option<&'q ast::Expr> {
-        self.replaced.get(name).copied().filter(|_| self.lambdas.is_empty() && self.lets.is_empty())
+    pub(super) fn replacement(&self, names: &[&str]) -> Option<&'q ast::Expr> {
+        let holds = !self.replaced.is_empty() && self.lambdas.is_empty() && self.lets.is_empty();
+        holds.then(|| self.replaced.get(names.join(".").as_str()).copied())?
     }
 
     /// Binds something in which names mean their columns.

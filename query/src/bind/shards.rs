@@ -210,7 +210,7 @@ impl Binder<'_> {
             for (col, column) in cols.iter().zip(&columns) {
                 let e = match own.iter().find(|(name, ..)| *name == column.name) {
                     Some((_, e, _)) => super::coerce(e.clone(), &col.ty, &self.env.context)?,
-                    None => Expr::literal(Value::default_of(&col.ty), col.ty.clone()),
+                    None => self.lacking(&column.name, &col.ty, &own)?,
                 };
                 exprs.push((col.clone(), e));
             }
@@ -255,15 +255,29 @@ impl Binder<'_> {
         let mut all = Vec::new();
         for c in merge.stored_columns() {
             let ty = self.env.context.stored_type(&c.ty);
-            let value = match own.iter().position(|(name, ..)| *name == c.name) {
-                Some(at) => cast(own.remove(at).1, &ty, &self.env.context)?,
-                None => Expr::literal(Value::default_of(&ty), ty.clone()),
+            let value = match own.iter().find(|(name, ..)| *name == c.name) {
+                Some((_, e, _)) => cast(e.clone(), &ty, &self.env.context)?,
+                None => self.lacking(&c.name, &ty, &own)?,
             };
             // CAST keeps the zone that a time has.
             all.push((Arc::clone(&c.name), super::coerce(value, &ty, &self.env.context)?, true));
         }
+        own.retain(|(name, ..)| merge.stored_columns().all(|c| c.name != *name));
         all.extend(own.into_iter().filter(|(name, ..)| is_of_table(name) || places.contains(&&**name)));
         Ok((plan, all))
+    }
+
+    /// What a table has for a column that is not among its own: the default, and in a Nested one for each element of another array.
+    fn lacking(&self, name: &str, ty: &Type, own: &[(Arc<str>, Expr, bool)]) -> Result<Expr> {
+        let (context, empty) = (&self.env.context, Expr::literal(Value::default_of(ty), ty.clone()));
+        let (Some((nested, _)), Type::Array(item)) = (name.split_once('.'), ty) else { return Ok(empty) };
+        let is_beside = |(other, e, _): &&(Arc<str>, Expr, bool)| {
+            matches!(e.ty, Type::Array(_)) && other.split_once('.').is_some_and(|(first, _)| first == nested)
+        };
+        let Some((_, other, _)) = own.iter().find(is_beside) else { return Ok(empty) };
+        let length = super::call_named("length", vec![other.clone()], context)?;
+        let filler = Expr::literal(crate::func::filler(item), Type::clone(item));
+        super::coerce(super::call_named("arrayResize", vec![empty, length, filler], context)?, ty, context)
     }
 
     /// Binds what stands behind a table.

@@ -89,19 +89,20 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
     if c.nullable.unwrap_or(nullable) {
         ty = ty.map(or_null).transpose()?;
     }
+    c.ttl.iter().try_for_each(|time| super::ttl::declared(env, time))?;
     if let Some(Type::Nested(shape)) = &ty
         && flatten
         && let Type::Array(item) = &**shape
         && let Type::Tuple(elements) = &**item
     {
         refuse(kind != DefaultKind::None, "a default of a Nested column")?;
-        refuse(c.ttl.is_some(), "TTL of a Nested column")?;
         let mut out = Vec::with_capacity(elements.len());
         for (name, t) in elements.iter() {
             let name = format!("{}.{}", c.name.value, name.as_deref().unwrap_or_default());
             let mut column = ColumnDef::plain(id(), &name, Type::array(t.clone()));
             column.codec = codec_of(env, c, &column)?;
             column.comment = text_of(&c.comment);
+            column.ttl = c.ttl.as_ref().map(format_expr);
             column.settings.clone_from(&settings);
             super::table_settings::note_written(&mut column.written_settings, &settings, &c.settings);
             out.push(column);
@@ -117,7 +118,6 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
     column.default = expr.as_ref().map(|e| kept_text(env, e));
     column.codec = codec_of(env, c, &column)?;
     column.comment = text_of(&c.comment);
-    c.ttl.iter().try_for_each(|time| super::ttl::declared(env, time))?;
     column.ttl = c.ttl.as_ref().map(format_expr);
     column.statistics = c.statistics.as_deref().map(|list| super::statistics::kinds(env, list)).transpose()?;
     super::table_settings::note_written(&mut column.written_settings, &settings, &c.settings);

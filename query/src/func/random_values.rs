@@ -14,9 +14,9 @@ use rand::{Rng, SeedableRng};
 pub const FUNCTIONS: &[Function] = &[Function {
     name: "__random",
     family: Family::Internal,
-    syntax: "__random(row, seed, most_bytes, most_items)",
+    syntax: "__random(row, seed, most_bytes, most_items[, seed_of_length])",
     description: "A random value of the type, the same for the same row and seed.",
-    arity: (4, 4),
+    arity: (4, 5),
     deterministic: false,
     nulls: Nulls::Own,
     low_cardinality: LowCardinality::Own,
@@ -42,12 +42,20 @@ fn random(call: &Call<'_>) -> Result<ArrayRef> {
         _ => Err(Error::new(Code::LogicalError, "__random takes constants")),
     };
     let (seed, most) = (number(1)?, Most { bytes: number(2)?, items: number(3)? });
+    let seed_of_length = (call.args.len() > 4).then(|| number(4)).transpose()?;
     let rows = call.array(0)?;
     let rows = rows.as_primitive_opt::<UInt64Type>().ok_or_else(|| Error::new(Code::LogicalError, "no row numbers"))?;
     let mut values = Vec::with_capacity(rows.len());
     for row in rows.values() {
-        let mut rng = StdRng::seed_from_u64(seed ^ row.wrapping_mul(0x9e37_79b9_7f4a_7c15));
-        values.push(value(&mut rng, call.result, most)?);
+        let of_row = |seed: u64| StdRng::seed_from_u64(seed ^ row.wrapping_mul(0x9e37_79b9_7f4a_7c15));
+        let mut rng = of_row(seed);
+        values.push(match (seed_of_length, call.result) {
+            (Some(seed), Type::Array(item)) => {
+                let n = length(&mut of_row(seed), most.items, size_of::<Value>())?;
+                items(&mut rng, n, item, most)?
+            }
+            (_, ty) => value(&mut rng, ty, most)?,
+        });
         if values.len() % 1024 == 0 {
             meter::tick()?;
         }
@@ -119,7 +127,7 @@ fn value(rng: &mut StdRng, ty: &Type, most: Most) -> Result<Value> {
         Type::Wide(w) => Value::bytes(bytes(rng, w.bytes() as u64)),
         Type::Array(t) => {
             let n = length(rng, most.items, size_of::<Value>())?;
-            Value::Array((0..n).map(|_| value(rng, t, most)).collect::<Result<_>>()?)
+            items(rng, n, t, most)?
         }
         Type::Map(k, v) => {
             let n = length(rng, most.items, 2 * size_of::<Value>())?;
@@ -129,6 +137,10 @@ fn value(rng: &mut StdRng, ty: &Type, most: Most) -> Result<Value> {
             Value::Tuple(elements.iter().map(|(_, t)| value(rng, t, most)).collect::<Result<_>>()?)
         }
     })
+}
+
+fn items(rng: &mut StdRng, n: u64, item: &Type, most: Most) -> Result<Value> {
+    Ok(Value::Array((0..n).map(|_| value(rng, item, most)).collect::<Result<_>>()?))
 }
 
 fn member(rng: &mut StdRng, values: impl ExactSizeIterator<Item = i64>) -> Value {

@@ -25,3 +25,31 @@ SELECT CAST(tuple(1) AS Tuple(a UInt8))::Tuple(a UInt8, b Enum8('p' = -1, 'q' = 
 SELECT * FROM (SELECT true AS k) AS l RIGHT JOIN (SELECT materialize(2) AS k) AS r USING k;
 SELECT * FROM (SELECT 1 AS k) AS l RIGHT JOIN (SELECT materialize(true) AS k) AS r USING k;
 SELECT * FROM (SELECT materialize(true) AS k) AS l FULL JOIN (SELECT materialize(1) AS k) AS r USING k;
+
+CREATE TABLE sp (k UInt8, sMap Nested(code UInt8, n UInt8), `sMap.total` UInt8) ENGINE = SummingMergeTree ORDER BY k;
+INSERT INTO sp VALUES (1, [1], [1], 1);
+INSERT INTO sp VALUES (1, [1, 2], [1, 1], 1);
+OPTIMIZE TABLE sp FINAL;
+SELECT * FROM sp;
+
+CREATE TABLE r (id UInt8, `service.name` String, `a.n` Int8) ENGINE = MergeTree ORDER BY id;
+INSERT INTO r VALUES (1, 'a', 1), (2, 'b', 2);
+SELECT * REPLACE (upper(service.name) AS `service.name`) FROM r WHERE service.name = 'A';
+SELECT * REPLACE (-a.n AS `a.n`) FROM r ORDER BY a.n LIMIT 1;
+SELECT * REPLACE (-a.n AS `a.n`) FROM r ORDER BY r.a.n LIMIT 1;
+
+-- A table of several has fewer arrays in a Nested.
+CREATE TABLE o1 (id UInt8, E Nested(a UInt8)) ENGINE = MergeTree ORDER BY id;
+CREATE TABLE o2 (id UInt8, E Nested(a UInt8, b LowCardinality(String), c Nullable(UInt8))) ENGINE = MergeTree ORDER BY id;
+CREATE TABLE every AS o2 ENGINE = Merge(currentDatabase(), '^o[12]$');
+INSERT INTO o1 VALUES (1, [1, 2]);
+SELECT * FROM merge('^o[12]$');
+SELECT id, E.a, E.b FROM every ARRAY JOIN E ORDER BY E.a;
+INSERT INTO o2 SELECT * FROM generateRandom('id UInt8, E Nested(a UInt8, b String, c Nullable(UInt8))') LIMIT 50;
+SELECT count(), uniqExact(length(E.a)) > 1 FROM o2;
+
+CREATE TABLE brief (t DateTime, E Nested(a UInt8, b String) TTL t + INTERVAL 1 DAY) ENGINE = MergeTree ORDER BY t;
+SHOW CREATE TABLE brief;
+INSERT INTO brief VALUES ('2001-01-01 00:00:00', [1], ['a']), ('2100-01-01 00:00:00', [2], ['b']);
+OPTIMIZE TABLE brief FINAL;
+SELECT * FROM brief ORDER BY t;
