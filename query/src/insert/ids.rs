@@ -181,11 +181,6 @@ impl BlockId {
         (self.piece_rows, self.is_cut) = (rows, false);
     }
 
-    /// Its pieces have so many rows, which are not all.
-    pub fn cut_into(&mut self, piece_rows: usize) {
-        (self.piece_rows, self.is_cut) = (piece_rows, true);
-    }
-
     /// It is of a table that folds rows, of which `rows` are left. Which these are depends on settings, so a piece is not known by
     /// them, unless drawn keys choose their groups: a retry is then stored again, rather than taken for other rows.
     pub fn of_folded(&mut self, rows: usize, has_home: bool) {

@@ -5,7 +5,7 @@
 
 use super::arrival;
 use super::complete::Completer;
-use super::views::{Followers, UNCUT_BYTES, are_followed, too_large, weigh, with_rows_of_views};
+use super::views::{Followers, are_followed, weigh, with_rows_of_views};
 use super::write::stored;
 use crate::ddl::{inputs, key_reads};
 use crate::engine::Engine;
@@ -59,10 +59,7 @@ impl InsertPipeline for Engine {
                 });
                 done.blocks = blocks.collect::<Result<_>>()?;
             }
-            match done.blocks.iter().find(|block| block.bytes > UNCUT_BYTES) {
-                Some(large) => Err(too_large(large)),
-                None => Ok(done),
-            }
+            Ok(done)
         };
         let worked = shared.runtime.spawn_blocking(work).await;
         worked.map_err(|e| Error::new(Code::LogicalError, format!("an insert's thread failed: {e}")))?
@@ -154,7 +151,7 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
             left = (!violated.is_empty()).then(|| section.clone());
             violations.extend(violated);
         }
-        weigh(block);
+        weigh(block)?;
     }
     blocks.retain(|b| !b.sections.is_empty());
     Ok(Completed { blocks, violations })

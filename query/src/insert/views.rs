@@ -175,29 +175,17 @@ fn reached_from(env: &QueryEnv, table: &Arc<TableSchema>) -> Vec<Arc<TableSchema
     })
 }
 
-/// The blocks with the rows of all views that follow their tables, without those that no table keeps. It ends behind the first that
-/// has more than `most_bytes` then.
+/// The blocks with the rows of all views that follow their tables, without those that no table keeps.
 pub(super) async fn with_views(
     env: &Arc<QueryEnv>,
     blocks: Vec<WriteBlock>,
     followers: &Arc<Followers>,
-    most_bytes: u64,
 ) -> Result<Vec<WriteBlock>> {
     if !followers.exist() && !are_followed(&*env.shared.catalog, &blocks) {
         return Ok(blocks);
     }
     let (runtime, env, followers) = (env.shared.runtime.clone(), Arc::clone(env), Arc::clone(followers));
-    let work = move || {
-        let (mut done, mut held) = (Vec::<WriteBlock>::with_capacity(blocks.len()), env.memory.empty());
-        for block in blocks {
-            match done.last() {
-                Some(last) if last.bytes > most_bytes => break,
-                last => held.grow(last.map_or(0, |last| last.bytes))?,
-            }
-            done.push(with_rows_of_views(&env, block, &followers)?);
-        }
-        Ok(done)
-    };
+    let work = move || blocks.into_iter().map(|b| with_rows_of_views(&env, b, &followers)).collect::<Result<Vec<_>>>();
     let done = runtime.spawn_blocking(work).await;
     done.map_err(|e| Error::new(Code::LogicalError, format!("a view's thread failed: {e}")))?
 }
@@ -272,7 +260,7 @@ pub(super) fn with_rows_of_views(
     let kept = |s: &Section| catalog.table_by_id(s.table).is_none_or(|t| t.engine != Storage::Null);
     let sections = all.into_iter().map(|c| c.section).filter(kept).map(|s| as_part(env, s));
     block.sections = in_pieces(env, sections.collect::<Result<_>>()?)?;
-    weigh(&mut block);
+    weigh(&mut block)?;
     Ok(block)
 }
 
@@ -305,19 +293,19 @@ fn in_pieces(env: &QueryEnv, sections: Vec<Section>) -> Result<Vec<Section>> {
 }
 
 /// Leaves out the sections without rows, and counts the bytes of a block that has changed.
-pub(super) fn weigh(block: &mut WriteBlock) {
+pub(super) fn weigh(block: &mut WriteBlock) -> Result<()> {
     block.sections.retain(|s| s.batch.rows > 0);
     block.bytes = block.sections.iter().map(|s| s.batch.memory_bytes()).sum();
-}
-
-/// The most that a block may have which cannot be cut. It fits an entry of the log if it packs well.
-pub(super) const UNCUT_BYTES: u64 = limits::REQUEST_BODY_BYTES;
-
-/// The error for a block of more.
-pub(super) fn too_large(block: &WriteBlock) -> Error {
-    let text =
-        format!("views and defaults make {} bytes of one block of rows, {UNCUT_BYTES} are possible", block.bytes);
-    Error::new(Code::TooManyRowsOrBytes, text)
+    // What a log entry may hold at most. To cut the block would change what views make of it, and the ids by which a retry is known.
+    if block.bytes > limits::REQUEST_BODY_BYTES {
+        let text = format!(
+            "views and defaults make {} bytes of one block of rows, {} are possible: insert fewer rows at once",
+            block.bytes,
+            limits::REQUEST_BODY_BYTES
+        );
+        return Err(Error::new(Code::TooManyRowsOrBytes, text));
+    }
+    Ok(())
 }
 
 /// The rows as a part of their table has them, folded and sorted, once all views have seen them as they came.

@@ -5,7 +5,7 @@ use super::ids::{BlockId, Ids, PIECE_BYTES, of_cancelled};
 use super::partitions::{Touched, check_keys};
 use super::routing::{by_routing, is_routed_apart};
 use super::temporary::Added;
-use super::views::{Followers, UNCUT_BYTES, too_large, with_views};
+use super::views::Followers;
 use crate::engine::{BlockSink, Given};
 use crate::exec::QueryEnv;
 use crate::expr::metered;
@@ -13,7 +13,7 @@ use crate::sql::ast;
 use arrow::array::{Array, ArrayRef, AsArray, StructArray, UInt32Array};
 use async_trait::async_trait;
 use olly_types::batch::{Batch, BatchColumn, dictionary_of, to_stored, value_bytes};
-use olly_types::command::{SAFE_ENTRY_BYTES, Section};
+use olly_types::command::Section;
 use olly_types::hash::hash64;
 use olly_types::port::{Patience, WriteBlock};
 use olly_types::schema::{Engine, TableSchema};
@@ -40,8 +40,6 @@ enum Spread {
     Rows,
     /// All in one block: what views make of a block is ClickHouse's answer only where it is the statement's.
     Whole,
-    /// All in one group, in blocks of so many rows: views make more of the whole than an entry holds.
-    Cut(usize),
     /// All rows of the table in one group: they are read in the order in which they came.
     Table,
 }
@@ -110,11 +108,10 @@ fn blocks_of(
             stored.push((*id, ty, rows));
         }
         let (count, place) = (picks.len(), (tenant, group, arrival));
-        let (step, most) = match (spread, block) {
-            (Spread::Whole, _) => (count, u64::MAX),
-            (Spread::Cut(rows), _) => (rows, u64::MAX),
-            (_, Some(block)) => (block.piece_rows, GROWN_PIECE_BYTES),
-            (_, None) => (count, PIECE_BYTES),
+        let (step, most) = match block {
+            _ if spread == Spread::Whole => (count, u64::MAX),
+            Some(block) => (block.piece_rows, GROWN_PIECE_BYTES),
+            None => (count, PIECE_BYTES),
         };
         for (nth, at) in (0..count).step_by(step.max(1)).enumerate() {
             let (first, n) = (out.len(), step.min(count - at));
@@ -371,7 +368,9 @@ impl Writer {
             if let Some(id) = id.as_mut().filter(|_| schema.engine != Engine::Null) {
                 id.partitions = partitions.names()?;
             }
-            let mut blocks = self.blocks_with_views(rows, columns, id, place).await?;
+            let blocks = blocks_of(&schema, rows, &columns, id.as_ref(), place)?;
+            drop(columns);
+            let mut blocks = super::views::with_views(&self.env, blocks, &self.followers).await?;
             blocks.retain(|b| !b.sections.is_empty());
             let has_cancelled =
                 |b: &&mut WriteBlock| schema.fold.is_some() && b.sections.first().is_some_and(|s| s.table != schema.id);
@@ -405,31 +404,6 @@ impl Writer {
         self.env.counters.written_rows.fetch_add(given as u64, Ordering::Relaxed);
         self.env.counters.written_bytes.fetch_add(bytes, Ordering::Relaxed);
         Ok(())
-    }
-
-    /// The blocks of complete rows, with what views make of them. A whole one is cut until each piece fits an entry.
-    async fn blocks_with_views(
-        &mut self,
-        rows: usize,
-        columns: Vec<(ColumnId, ArrayRef)>,
-        mut id: Option<BlockId>,
-        mut place: Place,
-    ) -> Result<Vec<WriteBlock>> {
-        let mut piece_rows = if place.spread == Spread::Whole { rows } else { 1 };
-        loop {
-            let blocks = blocks_of(&self.completer.schema, rows, &columns, id.as_ref(), place)?;
-            let most = if piece_rows == 1 { UNCUT_BYTES } else { SAFE_ENTRY_BYTES };
-            let blocks = with_views(&self.env, blocks, &self.followers, most).await?;
-            let Some(large) = blocks.iter().find(|block| block.bytes > most) else { return Ok(blocks) };
-            if piece_rows == 1 {
-                return Err(too_large(large));
-            }
-            // By a power of two, so that a retry whose views make a little more or less is cut in the same places.
-            let pieces = large.bytes.div_ceil(most).next_power_of_two();
-            piece_rows = piece_rows.div_ceil(pieces as usize);
-            place.spread = Spread::Cut(piece_rows);
-            id.iter_mut().for_each(|id| id.cut_into(piece_rows));
-        }
     }
 
     /// Nothing follows.

@@ -13,19 +13,19 @@ CREATE MATERIALIZED VIEW once TO latest AS SELECT DISTINCT k, i FROM raw;
 INSERT INTO raw SELECT number % 10, number FROM numbers(110000);
 SELECT k, i FROM latest FINAL ORDER BY k;
 
--- A view makes 80 MB of 8,000 rows.
+-- A view sees the whole block however much it makes of it, and a retry is known whatever it makes the second time.
 CREATE TABLE small (n UInt64) ENGINE = MergeTree ORDER BY n SETTINGS non_replicated_deduplication_window = 100;
-CREATE TABLE large (k UInt64, n UInt64, s String) ENGINE = MergeTree ORDER BY k;
-CREATE MATERIALIZED VIEW grows TO large AS SELECT n % 7 AS k, n, rightPad(toString(n), 10000, 'x') AS s FROM small;
-INSERT INTO small SELECT number FROM numbers(8000) ORDER BY ALL;
-SELECT count(), uniqExact(n), sum(length(s)) FROM large;
-INSERT INTO small SELECT number FROM numbers(8000) ORDER BY ALL;
-SELECT count(), uniqExact(n) FROM small;
-
--- Less, which does not pack.
-CREATE MATERIALIZED VIEW noise ENGINE = MergeTree ORDER BY k AS SELECT k, randomString(20000 + i % 2) AS s FROM raw;
-INSERT INTO raw SELECT number, number FROM numbers(2000);
-SELECT count(), sum(length(s)) FROM noise;
+CREATE TABLE large (k UInt64, c UInt64, s String) ENGINE = MergeTree ORDER BY k;
+CREATE MATERIALIZED VIEW grows TO large AS SELECT n % 3200 AS k, count() AS c, repeat('x', 10000) AS s FROM small WHERE n NOT IN (SELECT k FROM large) GROUP BY k;
+INSERT INTO small SETTINGS insert_deduplication_token = 'a' SELECT number % 3200 FROM numbers(6400);
+SELECT count(), sum(c) FROM large;
+INSERT INTO small SETTINGS insert_deduplication_token = 'a' SELECT number % 3200 FROM numbers(6400);
+SELECT count() FROM small;
+TRUNCATE TABLE large;
+DROP VIEW grows;
+CREATE MATERIALIZED VIEW grows TO large AS SELECT n AS k, 1 AS c, rightPad(toString(n), 10000, 'x') AS s FROM small;
+-- ours: insert fewer rows at once
+INSERT INTO small SELECT number FROM numbers(8000);
 
 -- Folded rows of more bytes than an entry has.
 CREATE TABLE wide (k UInt16, s SimpleAggregateFunction(max, String)) ENGINE = AggregatingMergeTree ORDER BY k;
