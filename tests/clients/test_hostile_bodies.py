@@ -127,6 +127,10 @@ BODIES = {
         times=40), {TAKEN}),
     "one word in all rows": ("String", "Parquet", lambda: parquet(words(1000, 1_000_000)), {TAKEN}),
     "one word in one array": (TEXTS, "Parquet", lambda: parquet(one_row(words(4000, 1_000_000))), {NO_MEMORY}),
+    **{
+        f"bits for {ty}": (ty, "Parquet", lambda: parquet(one_row(pa.array(numpy.zeros(30_000_000, bool)))), {NO_MEMORY})
+        for ty in ("Array(UInt256)", TEXTS)
+    },
     "a page by hand": ("String", "Parquet", lambda: by_hand(b"\x01\x00\x00\x00x", 5, 1), {TAKEN}),
     **{
         f"{name} that is longer than it says": ("String", "Parquet", lambda n=name, c=codec: by_hand(

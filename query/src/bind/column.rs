@@ -3,6 +3,7 @@
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named};
 use crate::engine::Used;
 use crate::expr::{Expr, ExprKind};
+use crate::sql::rewrite::is_within;
 use olly_types::port::Access;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
@@ -299,9 +300,14 @@ fn steps_of_part(ty: &Type, steps: &[&str]) -> usize {
             steps.len()
         }
         Type::Tuple(elements) => {
-            let names = elements.iter().filter_map(|(name, _)| name.as_deref());
-            let taken = names.map(|name| name.split('.').collect::<Vec<_>>()).filter(|own| steps.starts_with(own));
-            taken.map(|own| own.len()).max().unwrap_or(1)
+            let whole = steps.join(".");
+            let named = || elements.iter().filter_map(|(name, ty)| Some((name.as_deref()?, ty)));
+            let leads_there = |(name, ty): &(&str, &Type)| {
+                *name == whole
+                    || is_within(&whole, name) && crate::ddl::subcolumns(name, ty).iter().any(|(own, _)| *own == whole)
+            };
+            let found = named().find(leads_there).or_else(|| named().find(|(name, _)| is_within(&whole, name)));
+            found.map_or(1, |(name, _)| name.split('.').count())
         }
         _ => 1,
     }

@@ -28,6 +28,19 @@ pub fn hold_fixed(rows: usize, ty: &Type) -> Result<()> {
     }
 }
 
+/// Holds the memory for converting so many single values, by way of up to two copies, where they are more than a batch has rows: the
+/// items of arrays, of which one row may have millions that took a bit each.
+pub fn hold_converted(values: usize, to: &Type) -> Result<()> {
+    const MANY: usize = 1 << 20;
+    let each = match to {
+        // What an array or a tuple holds is asked for in its turn.
+        _ if values <= MANY || to.is_compound() => return Ok(()),
+        Type::Wide(w) => w.bytes(),
+        _ => to.carrier().primitive_width().unwrap_or(size_of::<u128>()),
+    };
+    meter::ahead(values.saturating_mul(3 * each))
+}
+
 /// [`olly_types::value::array_of`], or the meter's error.
 pub fn array_of(values: &[Value], ty: &Type) -> Result<ArrayRef> {
     ask(bytes_of(values, ty)?)?;

@@ -9,7 +9,7 @@ use super::coerce::{coerce, own_items};
 use super::column_kind::as_low_cardinality;
 use super::num::*;
 use crate::agg::combinator::state;
-use crate::expr::metered::{array_of, hold_fixed};
+use crate::expr::metered::{array_of, hold_converted, hold_fixed};
 use crate::expr::{internal, metered, without_nulls};
 use arrow::array::{Array, ArrayRef, AsArray, FixedSizeBinaryArray, ListArray, StructArray};
 use arrow::datatypes::DataType;
@@ -162,6 +162,7 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
     if from == to || (from.carrier() == to.carrier() && matches!((from, to), (Type::DateTime(_), Type::DateTime(_)))) {
         return Ok(Arc::clone(array));
     }
+    hold_converted(array.len(), to)?;
     match (from, to) {
         (Type::Nothing, _) => array_of(&vec![Value::default_of(to); array.len()], to),
         (Type::Interval(a), Type::Interval(b)) => super::interval::in_units(array, *a, *b),

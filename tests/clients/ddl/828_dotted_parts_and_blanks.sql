@@ -8,6 +8,7 @@ SELECT e.`x.y` FROM t ARRAY JOIN ar AS e;
 SELECT q.`service.name` FROM (SELECT q FROM t);
 SELECT q AS own, own.`service.name`, arrayMap(e -> e.x.y, ar) FROM t;
 SELECT q.`service.other` FROM t;
+SELECT x.a.b, y.a.b, y.a.c FROM (SELECT CAST(((2, 3), 1) AS Tuple(a Tuple(b Int8, c Int8), `a.b` Int8)) AS x, CAST((1, (2, 3)) AS Tuple(`a.b` Int8, a Tuple(b Int8, c Int8))) AS y);
 
 -- What rows have of a column of a Nested, or of a tuple, that they were not given.
 CREATE TABLE e (k UInt8, n Nested(a UInt8, d Date32)) ENGINE = MergeTree ORDER BY k;
