@@ -117,15 +117,21 @@ fn rows_are_not_staged_in_part_where_truncate_does_not_wait() {
 #[test]
 fn a_statement_hears_of_staged_rows_that_cannot_be_written() {
     beside_jobs(|Node { ports, schema, .. }| async move {
-        let stage = async |batch| {
-            let rows = block(1, &schema, None, batch).sections;
+        let stage = async |of: &TableSchema, batch| {
+            let rows = block(1, of, None, batch).sections;
             let rewrite = Rewrite { table: schema.id, taken: Vec::new(), rows, staging: Staging::Under(1) };
             ports.engine.run_rewrites(TenantId(0), vec![(GroupId(1), rewrite)]).await.remove(0).map_err(|e| e.code)
         };
-        assert_eq!(stage(batch(0, 2, 10)).await, Ok(true));
-        let mut of_other_types = batch(2, 2, 10);
-        of_other_types.columns[1].array = Arc::clone(&of_other_types.columns[0].array);
-        assert_eq!(stage(of_other_types).await, Err(Code::CorruptedData));
+        assert_eq!(stage(&schema, batch(0, 2, 10)).await, Ok(true));
+        // The log takes rows of a table with other types; a part of this one does not.
+        let mut other = super::rows::table("other");
+        other.columns[1].ty = olly_types::Type::UInt64;
+        let create = olly_types::catalog::CatalogCommand::CreateTable { table: Box::new(other), if_not_exists: false };
+        ports.engine.run_ddl(create).await.unwrap();
+        let other = ports.engine.published.state().table("default", "other").cloned().unwrap();
+        let mut numbers = batch(2, 2, 10);
+        numbers.columns[1].array = Arc::clone(&numbers.columns[0].array);
+        assert_eq!(stage(&other, numbers).await, Err(Code::CorruptedData));
     });
 }
 
