@@ -70,14 +70,14 @@ struct Told {
     parts: Vec<PartId>,
     staging: Staging,
     /// Rows that wait under its label once it is done, where it brings some there.
-    staged_rows: u64,
+    staged_rows: Option<u64>,
 }
 
-/// The rows of a table that wait under the label to which a rewrite brings more.
-fn staged_rows(store: &dyn Store, table: TableId, staging: Staging) -> u64 {
-    let Staging::Under(label) = staging else { return 0 };
+/// The rows of a table that wait under the label to which a rewrite brings more; None where it stages none.
+fn staged_rows(store: &dyn Store, table: TableId, staging: Staging) -> Option<u64> {
+    let Staging::Under(label) = staging else { return None };
     let own = store.aside().into_iter().filter(|(own, part)| *own == label && part.table == table);
-    own.map(|(_, part)| part.rows).sum()
+    Some(own.map(|(_, part)| part.rows).sum())
 }
 
 fn bytes_of(rewrite: &Rewrite) -> u64 {
@@ -236,8 +236,8 @@ impl Engine {
             needs_room |= !rewrite.rows.is_empty() || !rewrite.taken.iter().all(whole);
             let parts = rewrite.taken.iter().map(|(part, _)| *part).collect();
             let (table, staging) = (rewrite.table, rewrite.staging);
-            let coming = rewrite.rows.iter().filter(|_| matches!(staging, Staging::Under(_)));
-            let staged_rows = staged_rows(&**store, table, staging) + coming.map(|s| s.batch.rows as u64).sum::<u64>();
+            let coming: u64 = rewrite.rows.iter().map(|s| s.batch.rows as u64).sum();
+            let staged_rows = staged_rows(&**store, table, staging).map(|there| there + coming);
             let told = Told { group: id, table, parts, staging, staged_rows };
             proposals.push((group, group.proposal(tenant, Command::Rewrite(rewrite))?, told));
         }

@@ -4,7 +4,7 @@ use super::FormatOptions;
 use super::checks::check_fields;
 use super::header::read_header;
 use super::read::{LineOf, RowParser, Rows, Step};
-use super::text_read::{cut_off, failed_at, is_zero_if_empty, line, trailing_lines};
+use super::text_read::{cut_off, failed_at, is_zero_if_empty, trailing_lines};
 use olly_types::text::{ColumnBuilder, Cursor, parse_text};
 use olly_types::{Code, Error, Result, Type};
 
@@ -106,6 +106,21 @@ impl Csv {
         line_end(c, o)?;
         Ok(out)
     }
+}
+
+/// `input_format_csv_skip_first_lines`, which counts rows: a field in quotes may have several lines.
+pub(super) fn skip_first_rows(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<()> {
+    for _ in 0..o.csv_skip_lines {
+        if c.peek().is_none() {
+            break;
+        }
+        field(c, o)?;
+        while delimiter(c, o) {
+            field(c, o)?;
+        }
+        line_end(c, o)?;
+    }
+    Ok(())
 }
 
 fn blanks(c: &mut Cursor<'_>, o: &FormatOptions) {
@@ -273,7 +288,8 @@ fn value_until(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, ends: Ends, out
     // Nothing is 0 in quotes, and where another value or the line's end follows.
     let is_zero = f.text.is_empty() && is_zero_if_empty(ty.base()) && (f.quoted || c.peek().is_some());
     if !f.quoted {
-        if f.null {
+        // Where NULL is the empty text, that is the default first.
+        if f.null && !(f.text.is_empty() && o.csv_empty_as_default) {
             if ty.is_nullable() {
                 out.append_null();
                 return Ok(true);
@@ -365,7 +381,7 @@ impl RowParser for Csv {
     }
 
     fn header(&mut self, c: &mut Cursor<'_>, rows: &mut Rows) -> Result<()> {
-        (0..rows.options.csv_skip_lines).try_for_each(|_| line(c).map(|_| ()));
+        skip_first_rows(c, &rows.options)?;
         let texts = |c: &mut Cursor<'_>| Csv::texts(c, &rows.options);
         let detects = rows.options.csv_detect_header;
         if let Some((mut names, mut types)) = read_header(c, rows, (self.names, self.types), detects, texts)? {

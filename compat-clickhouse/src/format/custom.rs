@@ -130,18 +130,8 @@ pub struct CustomParser {
     order: Vec<Option<usize>>,
 }
 
-/// Takes bytes if they are next.
-fn literal(c: &mut Cursor<'_>, text: &[u8]) -> bool {
-    let start = c.position();
-    let found = text.iter().all(|b| c.eat(*b));
-    if !found {
-        c.seek(start);
-    }
-    found
-}
-
 fn expect(c: &mut Cursor<'_>, text: &[u8]) -> Result<()> {
-    if literal(c, text) {
+    if c.eat_all(text) {
         return Ok(());
     }
     let wanted = String::from_utf8_lossy(text).escape_debug().to_string();
@@ -198,7 +188,7 @@ impl CustomParser {
             return ended;
         }
         let start = c.position();
-        let ended = literal(c, &self.delimiters.result_after) && {
+        let ended = c.eat_all(&self.delimiters.result_after) && {
             c.skip_space();
             c.peek().is_none()
         };
@@ -211,8 +201,8 @@ impl CustomParser {
     /// Whether the delimiter of one more field is next. That of a row's end may begin with it.
     fn goes_on(&self, c: &mut Cursor<'_>) -> bool {
         let (d, start) = (&self.delimiters, c.position());
-        let ended = d.row_after.len() > d.field.len() && literal(c, &d.row_after);
-        let found = !ended && !d.field.is_empty() && literal(c, &d.field);
+        let ended = d.row_after.len() > d.field.len() && c.eat_all(&d.row_after);
+        let found = !ended && !d.field.is_empty() && c.eat_all(&d.field);
         c.seek(start);
         found
     }

@@ -10,7 +10,7 @@ use super::infer_value::{Fields, json, literal, ruled, text};
 use super::json_read::{elements, key, meta};
 use super::regexp::RegexpParser;
 use super::rule::Rule;
-use super::text_read::{escaped_line, line, split_fields};
+use super::text_read::{escaped_line, row_line, split_fields};
 use super::{Columns, Format, FormatOptions, Head, Kind};
 use olly_types::text::{Cursor, read_json_text_as, unescape};
 use olly_types::{Code, Error, Result, Type};
@@ -71,7 +71,7 @@ fn fields_of(c: &mut Cursor<'_>, kind: Kind, o: &FormatOptions) -> Result<Row> {
         }
         _ => {
             let raw = kind == (Kind::Tsv { raw: true });
-            let row = if raw { line(c) } else { escaped_line(c) }.unwrap_or_default();
+            let row = row_line(c, raw).unwrap_or_default();
             for part in split_fields(row.strip_suffix(b"\r").unwrap_or(row), raw) {
                 let mut plain = Vec::new();
                 if raw {
@@ -129,15 +129,10 @@ fn of_fields(
     o: &FormatOptions,
     seen: &mut Seen,
 ) -> Result<Option<Vec<(String, Type)>>> {
-    let skipped = match format.kind {
-        Kind::Csv => o.csv_skip_lines,
-        Kind::Tsv { .. } => o.tsv_skip_lines,
-        _ => 0,
-    };
-    for _ in 0..skipped {
-        if line(c).is_none() {
-            break;
-        }
+    match format.kind {
+        Kind::Csv => super::csv_read::skip_first_rows(c, o)?,
+        Kind::Tsv { raw } => super::text_read::skip_first_rows(c, raw, o),
+        _ => {}
     }
     if format.kind == Kind::Custom && c.rest().starts_with(&o.custom.result_before) {
         c.advance(o.custom.result_before.len());

@@ -466,7 +466,9 @@ impl Json {
                 tabs(2, out);
                 name(label, &self.options.text, out);
                 out.extend_from_slice(if self.compact { b": " } else { b":\n\t\t" });
+                let start = out.len();
                 self.row(block, &columns, i, 2, out);
+                valid_utf8(out, start);
             }
             out.extend_from_slice(b"\n\t}");
         }

@@ -6,7 +6,7 @@ use super::header::read_header;
 use super::json::column_of_names;
 use super::read::{LineOf, RowParser, Rows, Step};
 use super::text_read::{cut_off, failed_at, one_string};
-use olly_types::text::{Cursor, parse_text, read_json, read_json_text, read_json_text_as, skip_json};
+use olly_types::text::{Cursor, parse_text, read_json, read_json_text, read_json_text_as, skip_brackets, skip_json};
 use olly_types::{Code, Error, Result, Type};
 
 /// White space, commas and array brackets between rows; false at the end of the data. `open`: the rows stand in an array that has not
@@ -42,8 +42,7 @@ fn value(c: &mut Cursor<'_>, rows: &mut Rows, at: usize, strings: bool) -> Resul
     if c.peek() == Some(b'n') && rows.takes_null_as_default(at) && c.eat_word(b"null") {
         return Ok(());
     }
-    if rows.options.text.json_input.empty_as_default && c.rest().starts_with(b"\"\"") {
-        c.advance(2);
+    if rows.options.text.json_input.empty_as_default && c.eat_all(b"\"\"") {
         return Ok(());
     }
     let start = c.position();
@@ -264,6 +263,10 @@ impl Json {
 }
 
 impl RowParser for Json {
+    fn resumes(&self) -> Option<LineOf> {
+        self.bare.as_ref()?.resumes()
+    }
+
     fn header(&mut self, c: &mut Cursor<'_>, rows: &mut Rows) -> Result<()> {
         c.skip_space();
         let start = c.position();
@@ -491,8 +494,14 @@ impl RowParser for AsString {
         if !between(c, &mut self.open)? {
             return Ok(Step::End);
         }
+        if c.peek() != Some(b'{') {
+            return Err(Error::new(
+                Code::IncorrectData,
+                format!("JSON object must begin with '{{', not '{}'", c.excerpt()),
+            ));
+        }
         let start = c.position();
-        skip_json(c)?;
+        skip_brackets(c, b'{', b'}')?;
         rows.builder(0)?.append_bytes(c.since(start))?;
         Ok(Step::Row)
     }

@@ -130,7 +130,8 @@ impl Pretty {
             from += *w + 3;
         }
         let several_lines = cells.iter().flatten().any(|cell| cell.lines.len() > 1);
-        if *self.upright.get_or_insert_with(|| o.vertical.fits(block.rows, &widths, several_lines)) {
+        // Only a table can show that rows are left out between others.
+        if *self.upright.get_or_insert_with(|| cut.is_none() && o.vertical.fits(all as usize, &widths, several_lines)) {
             return self.vertical.rows(block, out);
         }
         let numeric: Vec<bool> = block.columns.iter().map(|(_, t, _)| right_aligned(t) && !is_time(t)).collect();

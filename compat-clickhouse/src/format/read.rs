@@ -33,6 +33,8 @@ const BLOCK_BYTES: usize = 16 << 20;
 pub enum Step {
     /// A row; columns that got no value are omitted ones.
     Row,
+    /// Bytes that are no row.
+    Skipped,
     /// No more rows.
     End,
 }

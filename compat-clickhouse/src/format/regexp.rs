@@ -73,35 +73,30 @@ impl RowParser for RegexpParser {
     }
 
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, _last: bool) -> Result<Step> {
-        loop {
-            let Some(line) = line(c) else { return Ok(Step::End) };
-            let line = line.strip_suffix(b"\r").unwrap_or(line);
-            let found = self.regex.captures(line);
-            let Some(found) = found else {
-                if self.skip {
-                    continue;
-                }
-                return Err(self.unmatched(line));
-            };
-            if found.len() != rows.columns.len() + 1 {
-                let text = "The number of matched fields in line doesn't match the number of columns";
-                return Err(Error::new(Code::IncorrectData, text));
-            }
-            for at in 0..rows.columns.len() {
-                let text = found.get(at + 1).map_or(&[][..], |m| m.as_bytes());
-                match self.rule {
-                    Rule::Raw | Rule::Escaped => tsv_field(rows, at, text, self.rule == Rule::Raw)?,
-                    rule => {
-                        let mut field = Cursor::whole(text);
-                        rule.read(&mut field, rows, Some(at))?;
-                        if !field.rest().trim_ascii().is_empty() {
-                            let text = format!("Unexpected data after the value of a field: {}", field.excerpt());
-                            return Err(Error::new(Code::IncorrectData, text));
-                        }
+        let Some(line) = line(c) else { return Ok(Step::End) };
+        let line = line.strip_suffix(b"\r").unwrap_or(line);
+        let found = self.regex.captures(line);
+        let Some(found) = found else {
+            return if self.skip { Ok(Step::Skipped) } else { Err(self.unmatched(line)) };
+        };
+        if found.len() != rows.columns.len() + 1 {
+            let text = "The number of matched fields in line doesn't match the number of columns";
+            return Err(Error::new(Code::IncorrectData, text));
+        }
+        for at in 0..rows.columns.len() {
+            let text = found.get(at + 1).map_or(&[][..], |m| m.as_bytes());
+            match self.rule {
+                Rule::Raw | Rule::Escaped => tsv_field(rows, at, text, self.rule == Rule::Raw)?,
+                rule => {
+                    let mut field = Cursor::whole(text);
+                    rule.read(&mut field, rows, Some(at))?;
+                    if !field.rest().trim_ascii().is_empty() {
+                        let text = format!("Unexpected data after the value of a field: {}", field.excerpt());
+                        return Err(Error::new(Code::IncorrectData, text));
                     }
                 }
             }
-            return Ok(Step::Row);
         }
+        Ok(Step::Row)
     }
 }

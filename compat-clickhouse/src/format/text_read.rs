@@ -44,6 +44,16 @@ pub(super) fn escaped_line<'a>(c: &mut Cursor<'a>) -> Option<&'a [u8]> {
     Some(line.strip_suffix(b"\n").filter(|l| !escaped(line, l.len())).unwrap_or(line))
 }
 
+/// The line of a row of TabSeparated or, `raw`, of TabSeparatedRaw.
+pub(super) fn row_line<'a>(c: &mut Cursor<'a>, raw: bool) -> Option<&'a [u8]> {
+    if raw { line(c) } else { escaped_line(c) }
+}
+
+/// `input_format_tsv_skip_first_lines`, which counts rows.
+pub(super) fn skip_first_rows(c: &mut Cursor<'_>, raw: bool, o: &FormatOptions) {
+    (0..o.tsv_skip_lines).try_for_each(|_| row_line(c, raw).map(|_| ()));
+}
+
 /// The fields of a line; a tab behind a backslash belongs to one.
 pub(super) fn split_fields(line: &[u8], raw: bool) -> impl Iterator<Item = &[u8]> {
     let mut passed = 0;
@@ -86,7 +96,7 @@ pub struct Tsv {
     raw: bool,
     names: bool,
     types: bool,
-    /// No row was read yet.
+    /// No row was read yet, nor a header.
     first: bool,
     order: Vec<(Option<usize>, Type)>,
 }
@@ -98,7 +108,7 @@ impl Tsv {
     }
 
     fn texts(&self, c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Vec<String>> {
-        let line = if self.raw { line(c) } else { escaped_line(c) }.unwrap_or_default();
+        let line = row_line(c, self.raw).unwrap_or_default();
         let stripped = line.strip_suffix(b"\r");
         if stripped.is_some() && !o.tsv_input_crlf {
             return Err(carriage_return());
@@ -147,6 +157,9 @@ fn tsv_value(field: &[u8], raw: bool, ty: &Type, o: &FormatOptions, out: &mut Co
 
 /// A field of a TabSeparated row, or the NULL or default that it stands for.
 pub(super) fn tsv_field(rows: &mut Rows, at: usize, field: &[u8], raw: bool) -> Result<()> {
+    if field.is_empty() && rows.options.tsv_empty_as_default {
+        return Ok(());
+    }
     if field == rows.options.tsv_null {
         if rows.columns.get(at).is_some_and(|(_, ty)| ty.is_nullable()) {
             rows.builder(at)?.append_null();
@@ -155,9 +168,6 @@ pub(super) fn tsv_field(rows: &mut Rows, at: usize, field: &[u8], raw: bool) -> 
         if rows.takes_null_as_default(at) {
             return Ok(());
         }
-    }
-    if field.is_empty() && rows.options.tsv_empty_as_default {
-        return Ok(());
     }
     rows.read(at, |ty, o, out| tsv_value(field, raw, ty, o, out)).map_err(|e| named(e, rows, at))
 }
@@ -168,11 +178,17 @@ impl RowParser for Tsv {
     }
 
     fn header(&mut self, c: &mut Cursor<'_>, rows: &mut Rows) -> Result<()> {
-        (0..rows.options.tsv_skip_lines).try_for_each(|_| line(c).map(|_| ()));
+        skip_first_rows(c, self.raw, &rows.options);
+        let (start, detects) = (c.position(), rows.options.tsv_detect_header);
+        // Here it is no error of a row, which might be allowed: all rows of such a file would be left out.
+        if detects && !rows.options.tsv_input_crlf && row_line(c, self.raw).is_some_and(|line| line.ends_with(b"\r")) {
+            return Err(carriage_return());
+        }
+        c.seek(start);
         let texts = |c: &mut Cursor<'_>| self.texts(c, &rows.options);
-        let detects = rows.options.tsv_detect_header;
         if let Some((names, types)) = read_header(c, rows, (self.names, self.types), detects, texts)? {
             self.order = rows.order(&names, types.as_deref())?;
+            self.first &= c.hit_end();
         }
         Ok(())
     }
@@ -181,8 +197,7 @@ impl RowParser for Tsv {
         if rows.options.tsv_skip_trailing_lines && trailing_lines(c) {
             return Ok(Step::End);
         }
-        let line = if self.raw { line(c) } else { escaped_line(c) };
-        let Some(mut line) = line else { return Ok(Step::End) };
+        let Some(mut line) = row_line(c, self.raw) else { return Ok(Step::End) };
         if let Some(stripped) = line.strip_suffix(b"\r") {
             if rows.options.tsv_input_crlf {
                 line = stripped;
@@ -191,6 +206,9 @@ impl RowParser for Tsv {
             }
         }
         self.first &= c.hit_end();
+        if line.is_empty() && rows.options.tsv_variable_columns {
+            return rows.check_cut(self.order.iter().map(|(place, _)| *place)).map(|()| Step::Row);
+        }
         let mut fields = split_fields(line, self.raw);
         for (n, (place, _)) in self.order.iter().enumerate() {
             let Some(field) = fields.next() else {

@@ -167,7 +167,41 @@ impl Spec {
 /// State: a byte that says which, then the hashes, or the registers.
 enum Sketch {
     Exact(HashSet<u64>),
-    Registers(Vec<u8>),
+    Registers(Box<Registers>),
+}
+
+/// The longest run of zeros of each register, with the sums that an estimate needs: a window asks for one after each row.
+struct Registers {
+    ranks: Vec<u8>,
+    /// Of 2^(64 - rank), and of the ranks that are 0. None until it is asked for, and after a merge.
+    sums: Option<(u128, usize)>,
+}
+
+impl Registers {
+    fn new(ranks: Vec<u8>) -> Box<Registers> {
+        Box::new(Registers { ranks, sums: None })
+    }
+
+    /// Exactly: the smallest share is 2^-53.
+    fn share(rank: u8) -> u128 {
+        1 << (64 - u32::from(rank).min(64))
+    }
+
+    fn raise(&mut self, register: usize, rank: u8) {
+        let Some(own) = self.ranks.get_mut(register).filter(|own| **own < rank) else { return };
+        if let Some((sum, zeros)) = &mut self.sums {
+            *sum -= Registers::share(*own) - Registers::share(rank);
+            *zeros -= usize::from(*own == 0);
+        }
+        *own = rank;
+    }
+
+    fn sums(&mut self) -> (u128, usize) {
+        let ranks = || self.ranks.iter().copied();
+        let all = || (ranks().map(Registers::share).sum(), ranks().filter(|rank| *rank == 0).count());
+        let sums = self.sums.unwrap_or_else(all);
+        *self.sums.insert(sums)
+    }
 }
 
 impl Default for Sketch {
@@ -192,34 +226,29 @@ impl Sketch {
                 }
                 let before = hashes.capacity() * ENTRY;
                 let all = std::mem::take(hashes);
-                *self = Sketch::Registers(vec![0; 1 << spec.precision]);
+                *self = Sketch::Registers(Registers::new(vec![0; 1 << spec.precision]));
                 all.into_iter().chain([hash]).for_each(|h| {
                     self.insert(spec, h);
                 });
                 (1isize << spec.precision) - before as isize
             }
-            Sketch::Registers(ranks) => {
+            Sketch::Registers(registers) => {
                 let tail = hash >> spec.precision;
                 let longest = u32::from(spec.bits - spec.precision) + 1;
                 let rank = if tail == 0 { longest } else { tail.trailing_zeros() + 1 };
-                if let Some(own) = ranks.get_mut((hash & ((1 << spec.precision) - 1)) as usize) {
-                    *own = (*own).max(rank as u8);
-                }
+                registers.raise((hash & ((1 << spec.precision) - 1)) as usize, rank as u8);
                 0
             }
         }
     }
 
-    fn size(&self, spec: &Spec) -> u64 {
-        let ranks = match self {
+    fn size(&mut self, spec: &Spec) -> u64 {
+        let (sum, zeros) = match self {
             Sketch::Exact(hashes) => return hashes.len() as u64,
-            Sketch::Registers(ranks) => ranks,
+            Sketch::Registers(registers) => registers.sums(),
         };
-        let m = ranks.len() as f64;
-        // Exactly: the smallest share is 2^-53.
-        let sum: u128 = ranks.iter().map(|r| 1u128 << (64 - u32::from(*r).min(64))).sum();
+        let m = f64::from(1u32 << spec.precision);
         let raw = 0.7213 / (1.0 + 1.079 / m) * m * m / (sum as f64 / 2f64.powi(64));
-        let zeros = ranks.iter().filter(|r| **r == 0).count();
         let linear = if zeros == 0 { raw } else { m * (m.ln() - (zeros as f64).ln()) };
         let estimate = if raw > 2f64.powi(32) / 30.0 {
             raw
@@ -271,9 +300,9 @@ impl Group for Sketch {
                 all.sort_unstable();
                 all.iter().for_each(|h| out.extend_from_slice(&h.to_le_bytes()));
             }
-            Sketch::Registers(ranks) => {
+            Sketch::Registers(registers) => {
                 out.push(1);
-                out.extend_from_slice(ranks);
+                out.extend_from_slice(&registers.ranks);
             }
         }
         Ok(())
@@ -298,19 +327,20 @@ impl Group for Sketch {
         }
         if let Sketch::Exact(hashes) = self {
             let own = std::mem::take(hashes);
-            *self = Sketch::Registers(r.0.to_vec());
+            *self = Sketch::Registers(Registers::new(r.0.to_vec()));
             own.into_iter().for_each(|h| {
                 self.insert(spec, h);
             });
             return Ok(1 << spec.precision);
         }
         if let Sketch::Registers(own) = self {
-            own.iter_mut().zip(r.0).for_each(|(a, b)| *a = (*a).max(*b));
+            own.ranks.iter_mut().zip(r.0).for_each(|(a, b)| *a = (*a).max(*b));
+            own.sums = None;
         }
         Ok(0)
     }
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
-        Ok(array(groups.iter().map(|g| g.size(spec)).collect::<Vec<u64>>()))
+        Ok(array(groups.iter_mut().map(|g| g.size(spec)).collect::<Vec<u64>>()))
     }
 }
 

@@ -190,7 +190,8 @@ impl Timings {
             return sorted(&self.counts).into_iter().map(|(time, count)| (*time, *count)).collect();
         }
         let all = (0u64..).zip(self.dense.iter().copied());
-        all.filter(|(time, count)| *count > 0 || self.counts.contains_key(time)).collect()
+        let was_met = |time: &u64| !self.counts.is_empty() && self.counts.contains_key(time);
+        all.filter(|(time, count)| *count > 0 || was_met(time)).collect()
     }
 
     fn rounds(&self) -> bool {

@@ -465,22 +465,15 @@ fn retyped(value: Expr, to: &Type, context: &EvalContext) -> Result<Expr> {
 /// What rows from before have in a column without a default: one that came to a Nested as many elements as those of its columns that were there.
 /// None: what its type has.
 fn without_default(schema: &TableSchema, column: &ColumnDef) -> Option<String> {
-    let filler_of = |ty: &Type| format!("defaultValueOfTypeName({})", olly_types::text::quote(&ty.to_string()));
+    use crate::insert::{blank, nested_of};
     if crate::func::filler(&column.ty) != Value::default_of(&column.ty) {
-        return Some(filler_of(&column.ty));
+        return Some(blank(&column.ty, None));
     }
-    let nested = |c: &ColumnDef| {
-        let (name, _) = c.name.split_once('.')?;
-        matches!(c.ty, Type::Array(_)).then(|| name.to_string())
-    };
-    let (own, Type::Array(item)) = (nested(column)?, &column.ty) else { return None };
+    let own = nested_of(column)?;
     // Another type gives a column a new id.
     let came = |c: &ColumnDef| schema.lineage(c).last().map(|first| first.id);
-    let mut others = schema.stored_columns().filter(|c| !c.hidden && came(c) < came(column));
-    let other = others.find(|c| nested(c).as_ref() == Some(&own))?;
-    let (mut name, ty) = (String::new(), olly_types::text::quote(&column.ty.to_string()));
-    crate::sql::display::quote_ident(&mut name, &other.name);
-    Some(format!("arrayResize(CAST([], {ty}), length({name}), {})", filler_of(item)))
+    let other = schema.stored_columns().find(|c| nested_of(c) == Some(own) && came(c) < came(column))?;
+    Some(blank(&column.ty, Some(other)))
 }
 
 /// The tree of a view's text.

@@ -165,8 +165,7 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
             let name = crate::func::column_name(&args[0].ty, args[0].as_literal().is_some())?;
             return Ok(Expr::literal(Value::bytes(name), Type::String));
         }
-        // Known without the value.
-        "toTypeName" | "timeZoneOf" if args.len() == 1 => args[0] = of_type_alone(&args[0]),
+        _ if function.of_type_alone && args.len() == 1 => args[0] = of_type_alone(&args[0]),
         // A constant that a constant takes is one itself.
         "if" => {
             if let Some((taken, other)) = branches(&args)

@@ -306,7 +306,9 @@ fn steps_of_part(ty: &Type, steps: &[&str]) -> usize {
                 *name == whole
                     || is_within(&whole, name) && crate::ddl::subcolumns(name, ty).iter().any(|(own, _)| *own == whole)
             };
-            let found = named().find(leads_there).or_else(|| named().find(|(name, _)| is_within(&whole, name)));
+            let ways: Vec<_> = named().filter(|(name, _)| *name == whole || is_within(&whole, name)).collect();
+            // The parts of the elements are looked at only to choose among several.
+            let found = ways.iter().find(|way| ways.len() > 1 && leads_there(way)).or(ways.first());
             found.map_or(1, |(name, _)| name.split('.').count())
         }
         _ => 1,

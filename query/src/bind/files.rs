@@ -5,7 +5,6 @@ use crate::engine::files::{Files, is_pattern, matching, told_by};
 use crate::engine::{Block, Given, SystemContext, Used};
 use crate::expr::{Expr, eval, repeat};
 use crate::func::Column;
-use crate::func::coerce::{coerce, with_nulls_of};
 use crate::plan::Plan;
 use crate::sql::ast;
 use arrow::array::{ArrayRef, Int64Array};
@@ -245,19 +244,8 @@ impl Binder<'_> {
 
     /// Formats with types of their own may have others than those that are asked for.
     pub(super) fn as_wanted(&self, block: &mut Block, wanted: &[(String, Type)]) -> Result<()> {
-        let context = &self.env.context.for_inserted_values();
+        let context = &self.env.context.for_inserted_values(self.env.context.formats.null_as_default);
         for ((_, ty, array), (_, wanted)) in block.columns.iter_mut().zip(wanted) {
-            // Its NULL is to become 0, not the number of its first member.
-            if ty.is_nullable() && ty.base().is_enum() && wanted.base().is_number() {
-                let numbers = Type::nullable(Type::Int16);
-                *array = coerce(array, ty, &numbers)?;
-                *ty = numbers;
-            }
-            if context.formats.null_as_default {
-                let plain = with_nulls_of(ty, wanted);
-                *array = coerce(array, ty, &plain)?;
-                *ty = plain;
-            }
             if ty == wanted {
                 continue;
             }

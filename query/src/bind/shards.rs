@@ -8,6 +8,7 @@ use super::{Binder, Outer, Scope, Source, SourceColumn, Target, cast};
 use crate::engine::files::without_braces;
 use crate::exec::TableRows;
 use crate::expr::Expr;
+use crate::insert::nested_of_name;
 use crate::plan::{Bound, Col, Plan};
 use crate::sql::ast::{self, ExprKind, TableName};
 use crate::typing::common_type;
@@ -270,10 +271,8 @@ impl Binder<'_> {
     /// What a table has for a column that is not among its own: the default, and in a Nested one for each element of another array.
     fn lacking(&self, name: &str, ty: &Type, own: &[(Arc<str>, Expr, bool)]) -> Result<Expr> {
         let (context, empty) = (&self.env.context, Expr::literal(Value::default_of(ty), ty.clone()));
-        let (Some((nested, _)), Type::Array(item)) = (name.split_once('.'), ty) else { return Ok(empty) };
-        let is_beside = |(other, e, _): &&(Arc<str>, Expr, bool)| {
-            matches!(e.ty, Type::Array(_)) && other.split_once('.').is_some_and(|(first, _)| first == nested)
-        };
+        let (Some(nested), Type::Array(item)) = (nested_of_name(name, ty), ty) else { return Ok(empty) };
+        let is_beside = |(other, e, _): &&(Arc<str>, Expr, bool)| nested_of_name(other, &e.ty) == Some(nested);
         let Some((_, other, _)) = own.iter().find(is_beside) else { return Ok(empty) };
         let length = super::call_named("length", vec![other.clone()], context)?;
         let filler = Expr::literal(crate::func::filler(item), Type::clone(item));

@@ -430,7 +430,8 @@ impl Binder<'_> {
             // Each column has other values.
             let constants = [seed.wrapping_add((i as u64) << 32), bytes, items];
             // The arrays of a Nested are equally long.
-            let of_length = name.split_once('.').map(|(nested, _)| seed ^ content_hash(nested.as_bytes()) as u64);
+            let of_length =
+                crate::insert::nested_of_name(&name, &ty).map(|nested| seed ^ content_hash(nested.as_bytes()) as u64);
             args.extend(constants.into_iter().chain(of_length).map(|n| Expr::literal(Value::UInt(n), Type::UInt64)));
             let id = self.fresh();
             exprs.push((

@@ -19,7 +19,7 @@ use crate::bind::table::find_table;
 use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, run};
-use crate::insert::nested_of;
+use crate::insert::{blank, nested_of};
 use crate::sql::ast::{self, AlterCommand};
 use crate::sql::display::{format_alter_command, format_expr, quote_ident};
 use crate::sql::expression_of;
@@ -455,13 +455,8 @@ fn cleared_value(table: &TableSchema, column: &ColumnDef, cleared: &[ColumnId]) 
     if let Some(default) = &column.default {
         return default.clone();
     }
-    let of_type = |ty: &Type| format!("defaultValueOfTypeName({})", quote(&ty.to_string()));
     let stays = |c: &&ColumnDef| !c.hidden && !cleared.contains(&c.id) && nested_of(c) == nested_of(column);
-    let other = nested_of(column).and_then(|_| table.stored_columns().find(stays));
-    let (Some(other), Type::Array(item)) = (other, &column.ty) else { return of_type(&column.ty) };
-    let mut name = String::new();
-    quote_ident(&mut name, &other.name);
-    format!("arrayWithConstant(length({name}), {})", of_type(item))
+    blank(&column.ty, nested_of(column).and_then(|_| table.stored_columns().find(stays)))
 }
 
 /// The rows that satisfy `filter` get these values, or go where there are none. Names mean the same columns on both sides of `=`.

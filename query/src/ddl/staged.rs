@@ -5,7 +5,7 @@
 
 use crate::exec::QueryEnv;
 use arrow::array::ArrayRef;
-use olly_types::batch::{MOST_ROWS, used_bytes, values_fit_pages};
+use olly_types::batch::{MOST_ROWS, fitting_rows, used_bytes, values_fit_pages};
 use olly_types::command::{Move, Rewrite, SAFE_ENTRY_BYTES, Section, Staging};
 use olly_types::rows::RowSet;
 use olly_types::schema::TableSchema;
@@ -65,17 +65,21 @@ impl Staged {
 
     /// Adds rows that belong to a group.
     pub fn add(&mut self, group: GroupId, arrays: Vec<ArrayRef>) -> Result<()> {
-        let rows = arrays.first().map_or(0, |a| a.len());
-        if rows == 0 {
-            return Ok(());
+        let (all, mut at) = (arrays.first().map_or(0, |a| a.len()), 0);
+        while at < all {
+            let piece = |from: usize, to: usize| arrays.iter().map(move |a| a.slice(at + from, to - from));
+            let bytes = |from, to| piece(from, to).map(|a| used_bytes(&a)).sum();
+            let rows =
+                if bytes(0, all - at) <= SENT_BYTES { all - at } else { fitting_rows(all - at, SENT_BYTES, bytes) };
+            self.add_piece(group, rows, piece(0, rows).collect())?;
+            at += rows;
         }
+        Ok(())
+    }
+
+    /// The same of one row, or of no more than are sent at a time.
+    fn add_piece(&mut self, group: GroupId, rows: usize, arrays: Vec<ArrayRef>) -> Result<()> {
         let own: u64 = arrays.iter().map(used_bytes).sum();
-        if rows > 1 && own > SENT_BYTES {
-            let (first, second) =
-                arrays.iter().map(|a| (a.slice(0, rows / 2), a.slice(rows / 2, rows - rows / 2))).unzip();
-            self.add(group, first)?;
-            return self.add(group, second);
-        }
         if self.groups.get(&group).is_some_and(|(_, bytes)| bytes + own > SAFE_ENTRY_BYTES) {
             self.send(group)?;
         }

@@ -84,6 +84,7 @@ impl Settings {
 
     fn json_input(&self) -> Result<JsonInput> {
         Ok(JsonInput {
+            bools_as_numbers: self.bool_or("input_format_json_read_bools_as_numbers", true)?,
             bools_as_strings: self.bool_or("input_format_json_read_bools_as_strings", true)?,
             numbers_as_strings: self.bool_or("input_format_json_read_numbers_as_strings", true)?,
             objects_as_strings: self.bool_or("input_format_json_read_objects_as_strings", true)?,

@@ -45,6 +45,10 @@ impl Planned {
     pub fn new(env: &Arc<QueryEnv>, bound: &mut Bound) -> Result<Planned> {
         let began = Instant::now();
         super::system_rows::make(env, &mut bound.plan)?;
+        // The row of totals is made beside the plan.
+        if bound.totals.is_none() {
+            bound.plan.drop_unread_windows();
+        }
         let state = state(env, &bound.plan)?;
         let plan = Lower::new(env).bound(bound)?;
         env.cancel.check()?;
@@ -112,8 +116,8 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
         .with_round_robin_repartition(false)
         .with_information_schema(false)
         .with_create_default_catalog_and_schema(false);
+    // Several partitions would take sorted rows in turns, and lose the order of the block that a materialized view is to keep.
     if order == Order::Alone || env.inserted.is_some() && crate::insert::needs_one_thread(plan) {
-        // Several partitions would take the sorted rows in turns.
         config = config.with_target_partitions(1);
     }
     if super::small::is_small(env, plan) {

@@ -96,12 +96,6 @@ pub(super) fn eval_in(
             }
             look_up(args, &values, keyed, *column, *counts, rows)
         }
-        // The type is known without the value, which may not even exist (`toTypeName(intDiv(1, 0))`).
-        ExprKind::Call { function, args } if function.name == "toTypeName" => {
-            let Some(arg) = args.first() else { return Err(missing("argument")) };
-            let value = Column::Const(array_of(&[Value::default_of(&arg.ty)], &arg.ty)?);
-            eval_call(function, &[value], std::slice::from_ref(&arg.ty), &expr.ty, rows, context)
-        }
         ExprKind::Call { function, args } => {
             // Arguments that were computed are held until the call that takes them is done.
             let _frame = meter::frame();

@@ -40,7 +40,6 @@ fn sees_all_rows(e: &Expr) -> bool {
 /// How many of an expression's first arguments are evaluated for all rows for which it is.
 pub(crate) fn certain_arguments(e: &Expr) -> usize {
     match &e.kind {
-        ExprKind::Call { function, .. } if function.name == "toTypeName" => 0,
         ExprKind::Call { function, .. } if CHOOSING.contains(&function.name) => 1,
         ExprKind::Lambda { .. } => 0,
         _ => usize::MAX,

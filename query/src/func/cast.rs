@@ -81,6 +81,9 @@ pub fn convert(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, 
             convert(&plain, inner, to, context, on_error)
         }
         (_, Type::LowCardinality(outer)) => as_low_cardinality(&convert(array, from, outer, context, on_error)?, outer),
+        (Type::Nullable(inner), _) if context.modes.nulls_are_defaults && !to.is_nullable() => {
+            nulls_as_defaults(array, (from, inner), to, context, on_error)
+        }
         (Type::Nullable(inner), _) if **inner == Type::Nothing => {
             if !to.is_nullable() && !array.is_empty() && on_error == OnError::Fail {
                 return Err(Error::new(
@@ -105,6 +108,25 @@ pub fn convert(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, 
         }
         (_, Type::Nullable(outer)) => plain(array, from, outer, context, or_null(from, outer, on_error)),
         _ => plain(array, from, to, context, on_error),
+    }
+}
+
+/// Inserted values of a Nullable for a type that is none. ClickHouse converts what stands under a NULL, which is the default of the data's
+/// own type: 0 becomes `'0'`, and the empty text is no number.
+fn nulls_as_defaults(
+    array: &ArrayRef,
+    (from, inner): (&Type, &Type),
+    to: &Type,
+    context: &EvalContext,
+    on_error: OnError,
+) -> Result<ArrayRef> {
+    // There stands 0 and not an Enum's first member; the empty text is a DateTime64, though no other time.
+    let has_own_default = inner.is_enum() && to.is_number()
+        || matches!((inner, to), (Type::String, Type::DateTime64(..)) | (Type::Tuple(_), _));
+    match inner {
+        Type::Nothing => crate::expr::repeat(&array_of(&[Value::default_of(to)], to)?, array.len()),
+        _ if has_own_default => without_nulls(&convert_valid(array, from, inner, to, context, on_error)?, to),
+        _ => convert(&without_nulls(array, from)?, inner, to, context, on_error),
     }
 }
 

@@ -2,13 +2,12 @@
 
 use super::blend::blend;
 use super::coerce::coerce_in;
-use super::num::illegal;
+use super::num::{changed_floats, illegal};
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::{internal, metered};
 use crate::typing::common_type;
-use arrow::array::{ArrayRef, AsArray, BooleanArray};
+use arrow::array::{ArrayRef, BooleanArray};
 use arrow::compute::kernels::cmp;
-use arrow::datatypes::{DataType, Float32Type, Float64Type};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::cmp::Ordering;
@@ -30,16 +29,18 @@ pub const FUNCTIONS: &[Function] = &[
         },
         eval: |c| {
             let (x, low, high) = (value(c, 0)?, value(c, 1)?, value(c, 2)?);
+            // Arrow's comparisons take -0 for less than 0.
+            let [at, from, to] =
+                [&x, &low, &high].map(|a| changed_floats(a, |f| f + 0.0).unwrap_or_else(|| Arc::clone(a)));
             let less = |a: &ArrayRef, b: &ArrayRef| match is_flat(c.result.base()) {
-                true => cmp::lt(&with_one_zero(a), &with_one_zero(b)).map_err(internal),
+                true => cmp::lt(a, b).map_err(internal),
                 false => super::pairs::beats(a, b, c.result, Ordering::Less),
             };
-            if less(&high, &low)?.true_count() > 0 {
+            if less(&to, &from)?.true_count() > 0 {
                 let text = "The minimum value cannot be greater than the maximum value for function clamp";
                 return Err(Error::new(Code::BadArguments, text));
             }
-            let raised = blend(&less(&x, &low)?, &low, &x)?;
-            blend(&less(&high, &raised)?, &high, &raised)
+            blend(&less(&at, &from)?, &low, &blend(&less(&to, &at)?, &high, &x)?)
         },
         ..FUNCTION
     },
@@ -90,13 +91,4 @@ fn is_same(a: &Value, b: &Value) -> bool {
 /// An argument in the type of the result.
 fn value(call: &Call<'_>, i: usize) -> Result<ArrayRef> {
     coerce_in(&call.array(i)?, &call.types[i], call.result, call.context)
-}
-
-/// Floats with 0 for -0, which Arrow's comparisons take for less.
-fn with_one_zero(array: &ArrayRef) -> ArrayRef {
-    match array.data_type() {
-        DataType::Float32 => Arc::new(array.as_primitive::<Float32Type>().unary::<_, Float32Type>(|x| x + 0.0)),
-        DataType::Float64 => Arc::new(array.as_primitive::<Float64Type>().unary::<_, Float64Type>(|x| x + 0.0)),
-        _ => Arc::clone(array),
-    }
 }

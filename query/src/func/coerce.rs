@@ -167,28 +167,6 @@ pub fn coerce_elements(array: &ArrayRef, from: &Type, to: &Type, context: &super
     }
 }
 
-/// A type without NULL, at any depth, where the wanted one has none. [`coerce`] to it puts defaults in the place of NULL.
-pub fn with_nulls_of(own: &Type, wanted: &Type) -> Type {
-    if own.is_nullable() && !wanted.is_nullable() {
-        return if *own.base() == Type::Nothing { wanted.clone() } else { with_nulls_of(own.base(), wanted) };
-    }
-    match (own, wanted.base()) {
-        (Type::Array(a), Type::Array(b)) => Type::array(with_nulls_of(a, b)),
-        (Type::Map(key, a), Type::Map(_, b)) => Type::map(Type::clone(key), with_nulls_of(a, b)),
-        (Type::Tuple(a), Type::Tuple(b)) => {
-            // A cast takes elements by their names where some are the same.
-            let named = |name: &Option<Arc<str>>| b.iter().find(|(other, _)| name.is_some() && other == name);
-            let by_name = a.iter().any(|(name, _)| named(name).is_some());
-            let elements = a.iter().enumerate().map(|(i, (name, ty))| {
-                let partner = if by_name { named(name) } else { b.get(i) };
-                (name.clone(), partner.map_or_else(|| ty.clone(), |(_, to)| with_nulls_of(ty, to)))
-            });
-            Type::Tuple(elements.collect())
-        }
-        _ => own.clone(),
-    }
-}
-
 /// The type that has NULL, at any depth, where one of the two has; None where they differ in more than that.
 pub fn with_nulls_of_both(a: &Type, b: &Type) -> Option<Type> {
     match (a, b) {

@@ -133,6 +133,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "isNullable",
+        of_type_alone: true,
         syntax: "isNullable(x)",
         description: "Whether the type is Nullable.",
         examples: &["SELECT isNullable(1)"],

@@ -39,6 +39,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "timeZoneOf",
+        of_type_alone: true,
         aliases: &["timezoneOf"],
         arity: (1, 1),
         syntax: "timeZoneOf(time)",

@@ -222,6 +222,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "getSizeOfEnumType",
+        of_type_alone: true,
         syntax: "getSizeOfEnumType(e)",
         description: "Number of the Enum's members.",
         examples: &["SELECT getSizeOfEnumType(CAST('a', 'Enum8(\\'a\\' = 1)'))"],
@@ -245,6 +246,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "defaultValueOfArgumentType",
+        of_type_alone: true,
         syntax: "defaultValueOfArgumentType(x)",
         description: "The default of the argument's type.",
         examples: &["SELECT defaultValueOfArgumentType(1)"],

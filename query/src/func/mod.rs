@@ -373,6 +373,8 @@ pub struct Modes {
     pub cells_or_default: bool,
     /// `validate_enum_literals_in_operators`
     pub wants_members: bool,
+    /// NULL, at any depth, is converted to a type without it, and is a default there. Of inserted values alone.
+    pub nulls_are_defaults: bool,
 }
 
 /// What a date or time becomes in a type that does not hold it.
@@ -410,8 +412,9 @@ impl EvalContext {
     }
     /// For the conversion of inserted values to their column's type. Unlike CAST, and whatever the settings say, that takes a time
     /// which is out of range for the end of it.
-    pub fn for_inserted_values(&self) -> EvalContext {
-        EvalContext { modes: Modes { behind_times: BehindTimes::Ends, ..self.modes }, ..self.clone() }
+    pub fn for_inserted_values(&self, nulls_are_defaults: bool) -> EvalContext {
+        let modes = Modes { behind_times: BehindTimes::Ends, nulls_are_defaults, ..self.modes };
+        EvalContext { modes, ..self.clone() }
     }
     /// The type of a stored column in this query: one without a zone is in the server's, whatever the session's is.
     pub fn stored_type(&self, ty: &Type) -> Type {
@@ -471,6 +474,8 @@ pub struct Function {
     pub sees_constants: Option<fn(&[Type]) -> bool>,
     /// The place of an argument that does not tell a call from another, as a key of GROUP BY and the like.
     pub idle_argument: Option<usize>,
+    /// Only the type of its one argument counts, so that its answer is a constant, and the argument is not computed.
+    pub of_type_alone: bool,
     pub nulls: Nulls,
     pub low_cardinality: LowCardinality,
     /// It is given arrays, tuples and maps without LowCardinality in them. Other functions deal with that, and some are faster by it.
@@ -513,6 +518,7 @@ pub const FUNCTION: Function = Function {
     injective: false,
     sees_constants: None,
     idle_argument: None,
+    of_type_alone: false,
     nulls: Nulls::Propagate,
     low_cardinality: LowCardinality::Dictionary,
     plain_inside: false,

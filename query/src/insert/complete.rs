@@ -5,11 +5,11 @@ use super::nested::structure;
 use crate::bind::{Binder, cast};
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
-use crate::expr::{Expr, ExprKind, copies, eval, may_fail, meter, metered, repeat};
+use crate::expr::{Expr, ExprKind, copies, eval, may_fail, metered, repeat};
 use crate::func::{Column, EvalContext, Family, filler};
 use crate::sql::rewrite::expanded;
 use crate::sql::{ParseOptions, parse_expression};
-use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, Scalar, UInt64Array};
+use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, UInt64Array};
 use arrow::buffer::BooleanBuffer;
 use arrow::datatypes::UInt8Type;
 use olly_types::batch::{Batch, to_carrier};
@@ -419,54 +419,22 @@ impl Completer {
             let converted = self.cast(env, array, from, &nullable, mask)?;
             return self.cast(env, &converted, &nullable.ty, def, mask);
         }
-        let metering = meter::enter(&env.context);
-        let (mut array, mut from) = (Arc::clone(array), from.clone());
-        if from.is_nullable() && !to.is_nullable() {
-            if let Type::LowCardinality(inner) = &from {
-                array = metered::cast(&array, &inner.carrier()).map_err(crate::expr::internal)?;
-                from = (**inner).clone();
+        if !to.is_nullable()
+            && let Some(valid) = array.logical_nulls().filter(|valid| from.is_nullable() && valid.null_count() > 0)
+        {
+            if !self.null_as_default {
+                let text = format!("Cannot convert NULL value to non-Nullable type {to} (column {name})");
+                return Err(Error::new(Code::CannotInsertNullInOrdinaryColumn, text));
             }
-            let nulls = arrow::compute::is_null(&array).map_err(crate::expr::internal)?;
-            if nulls.true_count() > 0 {
-                if !self.null_as_default {
-                    let text = format!("Cannot convert NULL value to non-Nullable type {to} (column {name})");
-                    return Err(Error::new(Code::CannotInsertNullInOrdinaryColumn, text));
-                }
-                // Without a DEFAULT that counts, a format's NULL is the default of the data's type, cast as its other values are.
-                // That of an Enum would be the number of its first member.
-                let is_counted = from.base().is_enum() && to.base().is_number();
-                // ClickHouse reads the empty text under NULL as a DateTime64 of 0, and as no other time.
-                let is_unread = *from.base() == Type::String && matches!(to.base(), Type::DateTime64(..));
-                if is_unread {
-                    let any_time = Scalar::new(array_of(&[Value::bytes("2000-01-01 12:00:00")], &Type::String)?);
-                    array =
-                        arrow::compute::kernels::zip::zip(&nulls, &any_time, &array).map_err(crate::expr::internal)?;
-                }
-                if is_counted || is_unread || self.by_table.is_none_or(|counts| counts && def.default.is_some()) {
-                    let both = match mask.take() {
-                        Some(m) => arrow::compute::or(&m, &nulls).map_err(crate::expr::internal)?,
-                        None => nulls,
-                    };
-                    *mask = Some(both);
-                }
-            }
-            let inner = from.base().clone();
-            array = crate::func::coerce::coerce(&array, &from, &inner)?;
-            from = inner;
-            if from == Type::Nothing {
-                let one = array_of(&[Value::default_of(to)], to)?;
-                return repeat(&one, array.len());
-            }
-            if from == *to {
-                return Ok(array);
+            // Without a DEFAULT that counts, a format's NULL is what the conversion makes of it.
+            if self.by_table.is_none_or(|counts| counts && def.default.is_some()) {
+                let nulls = BooleanArray::new(!valid.inner(), None);
+                *mask = Some(match mask.take() {
+                    Some(m) => arrow::compute::or(&m, &nulls).map_err(crate::expr::internal)?,
+                    None => nulls,
+                });
             }
         }
-        if self.null_as_default && self.by_table.is_some() {
-            let plain = crate::func::coerce::with_nulls_of(&from, to);
-            array = crate::func::coerce::coerce(&array, &from, &plain)?;
-            from = plain;
-        }
-        drop(metering);
         // Texts and days are times in the table's zone.
         let call = cast(Expr::column(0, from.clone()), &env.context.stored_type(to), &env.context)?;
         if call.ty.in_session_zone() != *to && !differs_by_zone(&call.ty, to) {
@@ -474,12 +442,14 @@ impl Completer {
             return Err(Error::new(Code::TypeMismatch, text));
         }
         let rows = array.len();
-        let mut context = env.context.for_inserted_values();
+        // Inside of arrays, tuples and maps only the NULL of a format is a default.
+        let nulls_are_defaults = self.null_as_default && (self.by_table.is_some() || from.is_nullable());
+        let mut context = env.context.for_inserted_values(nulls_are_defaults);
         // Texts are read in the context's zone, which is the session's for those of a format alone.
         if self.by_table.is_none() && to.is_or_holds(is_time) && !from.is_or_holds(is_time) {
             context.time_zone = crate::time::SERVER.name().into();
         }
-        let result = eval(&call, &[Column::Array(array)], rows, &context)
+        let result = eval(&call, &[Column::Array(Arc::clone(array))], rows, &context)
             .map_err(|e| Error { message: format!("{} (column {name})", e.message), ..e })?;
         result.into_array(rows)
     }

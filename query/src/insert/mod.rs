@@ -28,7 +28,7 @@ pub(crate) use block_order::needs_one_thread;
 pub use complete::Completer;
 pub(crate) use input::INPUT;
 pub use made::partitions_of;
-pub(crate) use nested::structure as nested_of;
+pub(crate) use nested::{blank, structure as nested_of, structure_named as nested_of_name};
 pub use otlp::completing;
 pub(crate) use routing::{by_routing, settle_routing};
 pub(crate) use statement::with_computed;

@@ -1,8 +1,10 @@
 //! Columns of one Nested (`n.a`, `n.b`): their arrays have the same number of elements in each row.
 
 use crate::expr::{internal, metered};
+use crate::sql::display::quote_ident;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
 use olly_types::schema::{ColumnDef, TableSchema};
+use olly_types::text::quote;
 use olly_types::ty::carrier_field;
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type};
@@ -10,8 +12,23 @@ use std::sync::Arc;
 
 /// `n` of an array column `n.a`.
 pub(crate) fn structure(def: &ColumnDef) -> Option<&str> {
-    let (name, part) = def.name.split_once('.')?;
-    (matches!(def.ty, Type::Array(_)) && !def.hidden && !name.is_empty() && !part.is_empty()).then_some(name)
+    structure_named(&def.name, &def.ty).filter(|_| !def.hidden)
+}
+
+/// The same of a column that is none of a table's.
+pub(crate) fn structure_named<'a>(name: &'a str, ty: &Type) -> Option<&'a str> {
+    let (nested, part) = name.split_once('.')?;
+    (matches!(ty, Type::Array(_)) && !nested.is_empty() && !part.is_empty()).then_some(nested)
+}
+
+/// The expression of a column's value where nothing gives it one: what its type has, and in a Nested as many of that as `beside`, another
+/// of its arrays, has elements.
+pub(crate) fn blank(ty: &Type, beside: Option<&ColumnDef>) -> String {
+    let of_type = |ty: &Type| format!("defaultValueOfTypeName({})", quote(&ty.to_string()));
+    let (Some(other), Type::Array(item)) = (beside, ty) else { return of_type(ty) };
+    let mut name = String::new();
+    quote_ident(&mut name, &other.name);
+    format!("arrayResize({}, length({name}), {})", of_type(ty), of_type(item))
 }
 
 /// What a column has that was left out beside others of its Nested: as many default elements as they have values.

@@ -17,6 +17,7 @@ mod shared;
 mod text_numbers;
 pub mod udaf;
 pub mod udf;
+mod unread_windows;
 
 use crate::agg::combinator::Resolved;
 use crate::engine::Settings;

@@ -121,7 +121,7 @@ fn by_states(call: &Resolved, rows: &Rows<'_>) -> Result<ArrayRef> {
         let shows_steps = different.len() > 1 && results.lanes.is_some_and(|lanes| longest >= lanes as u64);
         if all <= longest * SHORT && !shows_steps {
             different.iter().try_for_each(|end| results.frame(start, *end))?;
-        } else if call.counts_values() || call.is_rounded_by_merges() {
+        } else if call.is_dear_to_copy() || call.is_rounded_by_merges() {
             results.growing_unmerged(start, &different)?;
         } else {
             results.growing(start, &different)?;

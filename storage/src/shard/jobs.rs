@@ -92,10 +92,7 @@ impl Shard {
                     inner.full = None;
                 }
                 inner.flushes += u64::from(matches!(taken.kind, JobKind::Flush { .. }));
-                if let JobKind::Merge { .. } = taken.kind {
-                    inner.merges += 1;
-                    inner.pending.push(Pending::from(Op::Merged(taken.index)));
-                }
+                inner.merges += u64::from(matches!(taken.kind, JobKind::Merge { .. }));
                 inner.jobs.retain(|j| j.id != taken.id);
             }
             Err(e) => {
@@ -162,7 +159,11 @@ impl Shard {
                 };
                 let id = PartId { group: self.group, index: LogIndex(job.index), ordinal: 0 };
                 match self.merged(id, schema, &readers, None) {
-                    Ok(built) => self.install(job, Change { built: vec![built], old: parts, ..Change::default() }),
+                    Ok(built) => {
+                        self.install(job, Change { built: vec![built], old: parts, ..Change::default() })?;
+                        self.lock().pending.push(Pending::from(Op::Merged(job.index)));
+                        Ok(())
+                    }
                     Err(e @ (Error::Corrupt { .. } | Error::Rejected(_))) => {
                         tracing::error!(error = %e, group = %self.group, "merge failed; its parts are left as they are");
                         self.set_aside(job.table, &readers, &e);

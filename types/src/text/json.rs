@@ -232,8 +232,8 @@ fn skip_text(c: &mut Cursor<'_>) -> Result<()> {
     }
 }
 
-/// Skips an object or an array up to its bracket, whatever stands between.
-fn skip_brackets(c: &mut Cursor<'_>, open: u8, close: u8) -> Result<()> {
+/// Skips an object or an array up to its bracket, whatever stands between. The cursor is at `open`.
+pub fn skip_brackets(c: &mut Cursor<'_>, open: u8, close: u8) -> Result<()> {
     let mut depth = 0usize;
     loop {
         match c.peek() {
@@ -307,8 +307,7 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
         out.append_default();
         return Ok(());
     }
-    if o.json_input.empty_as_default && !inner.is_string() && c.rest().starts_with(b"\"\"") {
-        c.advance(2);
+    if o.json_input.empty_as_default && !inner.is_string() && c.eat_all(b"\"\"") {
         out.append_blank();
         return Ok(());
     }
@@ -407,7 +406,7 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
         }
         t if t.is_number() || t.is_decimal() || t.is_wide() || matches!(t, Type::Interval(_)) => {
             let quoted = c.eat(b'"');
-            number(c, t, out)?;
+            number(c, t, o.json_input.bools_as_numbers, out)?;
             if quoted { c.expect(b'"') } else { Ok(()) }
         }
         _ if c.peek() == Some(b'"') => {
@@ -432,12 +431,12 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
 }
 
 /// A number's digits. Without any an integer or a decimal is zero, as in ClickHouse, which then misses what must follow.
-fn number(c: &mut Cursor<'_>, t: &Type, out: &mut ColumnBuilder) -> Result<()> {
+fn number(c: &mut Cursor<'_>, t: &Type, takes_bools: bool, out: &mut ColumnBuilder) -> Result<()> {
     let decimal = matches!(t, Type::Decimal(..) | Type::Wide(Wide::Decimal(..)));
-    if !decimal && c.peek() == Some(b't') && c.eat_word(b"true") {
+    if takes_bools && !decimal && c.peek() == Some(b't') && c.eat_word(b"true") {
         return out.append_int(1);
     }
-    if !decimal && c.peek() == Some(b'f') && c.eat_word(b"false") {
+    if takes_bools && !decimal && c.peek() == Some(b'f') && c.eat_word(b"false") {
         return out.append_int(0);
     }
     if *t == Type::Float32 {

@@ -28,7 +28,8 @@ pub use builder::ColumnBuilder;
 pub use column::to_text;
 pub use day_time::within as within_time;
 pub use json::{
-    JsonEscapes, read_json, read_json_text, read_json_text_as, skip_json, write_json_content, write_json_string,
+    JsonEscapes, read_json, read_json_text, read_json_text_as, skip_brackets, skip_json, write_json_content,
+    write_json_string,
 };
 pub use net::{
     Uuid, hex_digit, parse_ipv4, parse_ipv6, parse_uuid, uuid_from_halves, uuid_to_halves, write_ipv4, write_ipv6,
@@ -131,6 +132,7 @@ pub struct TextOptions {
 pub struct JsonInput {
     /// `input_format_json_read_bools_as_strings`, and so on.
     pub bools_as_strings: bool,
+    pub bools_as_numbers: bool,
     pub numbers_as_strings: bool,
     pub objects_as_strings: bool,
     pub arrays_as_strings: bool,
@@ -146,6 +148,7 @@ impl Default for JsonInput {
     fn default() -> Self {
         JsonInput {
             bools_as_strings: true,
+            bools_as_numbers: true,
             numbers_as_strings: true,
             objects_as_strings: true,
             arrays_as_strings: true,

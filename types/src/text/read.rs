@@ -48,6 +48,15 @@ impl<'a> Cursor<'a> {
         self.at += usize::from(yes);
         yes
     }
+    /// Takes bytes if they are next.
+    pub fn eat_all(&mut self, bytes: &[u8]) -> bool {
+        let start = self.at;
+        let yes = bytes.iter().all(|b| self.eat(*b));
+        if !yes {
+            self.at = start;
+        }
+        yes
+    }
     pub fn rest(&self) -> &'a [u8] {
         self.bytes.get(self.at..).unwrap_or(&[])
     }

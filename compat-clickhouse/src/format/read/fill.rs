@@ -63,6 +63,7 @@ pub(super) async fn fill(
                     ended = true;
                     break;
                 }
+                Ok(Step::Skipped) => used += c.position(),
                 Ok(Step::Row) => {
                     if c.position() == 0 {
                         // Nothing would ever end the rows.
