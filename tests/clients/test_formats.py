@@ -57,6 +57,8 @@ Pretty § SELECT number, repeat('x', 60) AS a, a AS b, a AS c, a AS d FROM numbe
 PrettyCompact § SELECT number, repeat('x', 60) AS a, a AS b, a AS c, a AS d FROM numbers(11) §
 PrettySpace § SELECT number % 2 AS k, count(), repeat('x', 99) AS a, a AS b, a AS c FROM numbers(5) GROUP BY k WITH TOTALS ORDER BY k § extremes = 1
 PrettyCompactMonoBlock § SELECT number % 2 AS k, count() AS c FROM numbers(5) GROUP BY k WITH TOTALS ORDER BY k § extremes = 1
+PrettyCompact § SELECT number, repeat('x', 60) AS a, a AS b, a AS c, a AS d, a AS e FROM numbers(20) § output_format_pretty_max_rows = 10
+JSONCompact § SELECT unhex('FF') AS s § extremes = 1, output_format_write_statistics = 0
 PrettyCompact § SELECT number FROM numbers(70) § max_block_size = 7
 PrettyNoEscapes § SELECT number FROM numbers(1003) §
 Vertical § SELECT number % 2 AS k, count() AS c FROM numbers(5) GROUP BY k WITH TOTALS ORDER BY k § extremes = 1

@@ -406,6 +406,12 @@ REQUIRED = pa.field("a", pa.int8(), nullable=False)
     (pa.array([{"a": 1, "b": 2}, None], pa.struct([REQUIRED, ("b", pa.int8())])), "auto"),
     (pa.array([{"s": {"a": 1}}, {"s": None}, None], pa.struct([("s", pa.struct([REQUIRED]))])), "auto"),
     (pa.array([86_400_000, None], pa.timestamp("ms", "America/New_York")), "x Date"),
+    (pa.array(["2020-01-02 03:04:05.678", None]), "x DateTime64(3)"),
+    (pa.array([["2020-01-02 03:04:05.678", None]]), "x Array(DateTime64(3))"),
+    (pa.array([1, None]), "x String"),
+    (pa.array([{"a": 1, "b": None}, None]), "x Tuple(a Int8, b Int8)"),
+    (pa.array([[("a", None), ("b", 1)]], pa.map_(pa.string(), pa.int8())), "x Map(String, LowCardinality(String))"),
+    (pa.array([[None], []]), "x Array(Int8)"),
 ], ids=str)
 def test_nulls_of_files(peer, db, tmp_path, values, structure):
     table = pa.table({"x": values})
@@ -420,3 +426,18 @@ def test_nulls_of_files(peer, db, tmp_path, values, structure):
 def test_intervals_of_arrow(db, peer):
     select = "SELECT toIntervalSecond(3) AS s, [toIntervalNanosecond(-4)] AS ns, toIntervalDay(5) AS d"
     assert pa.ipc.open_stream(db.raw(f"{select} FORMAT ArrowStream")).read_all() == pa.ipc.open_stream(peer.session.query(select, "ArrowStream").bytes()).read_all()
+
+
+def test_an_empty_text_that_is_cut_between_its_quotes(db):
+    """Rows of an odd length: some piece of the body ends at each of their bytes."""
+    db.query("CREATE TABLE t (a Int32, r Array(String)) ENGINE = Memory")
+    body = gzip.compress(b'{"a":1,"r":""}\n' * 100_000)
+    db.query("INSERT INTO t FORMAT JSONEachRow", body, headers={"Content-Encoding": "gzip"}, input_format_json_empty_as_default=1)
+    assert db.query("SELECT count() FROM t", fmt="TSV") == "100000\n"
+
+
+def test_lines_that_a_pattern_skips_are_no_row(db):
+    db.query("CREATE TABLE t (a Int32) ENGINE = Memory")
+    body = (b"x" * 9_999 + b"\n") * 4_000 + b"a=1\n"
+    db.query("INSERT INTO t FORMAT Regexp", body, format_regexp="^a=(1)", format_regexp_skip_unmatched=1)
+    assert db.query("SELECT a FROM t", fmt="TSV") == "1\n"

@@ -10,7 +10,7 @@ use arrow::array::{
     Array, ArrayData, ArrayRef, AsArray, FixedSizeBinaryArray, ListArray, MapArray, StructArray, UInt32Array,
 };
 use arrow::buffer::{NullBuffer, OffsetBuffer};
-use arrow::compute::{interleave, is_null, nullif, take};
+use arrow::compute::{is_null, nullif, take};
 use arrow::datatypes::{
     DataType, Decimal32Type, Decimal64Type, Decimal128Type, Decimal256Type, DecimalType, Field, Fields, Int32Type,
     Int64Type, TimeUnit, UInt32Type,
@@ -113,7 +113,7 @@ impl<'a> Import<'a> {
                 let list = list.as_list::<i32>();
                 let (offsets, values) = self.emptied(list.offsets(), list.nulls(), list.values())?;
                 let wanted = if let Some(Type::Array(item)) = base { Some(&**item) } else { None };
-                let (ty, items) = self.element(&values, item, wanted)?;
+                let (ty, items) = self.column(&values, item, wanted)?;
                 let list = ListArray::try_new(carrier_field("item", &ty), offsets, items, None).map_err(bad)?;
                 Ok((Type::array(ty), Arc::new(list)))
             }
@@ -139,22 +139,6 @@ impl<'a> Import<'a> {
         Ok((OffsetBuffer::from_lengths(ranges.map(|range| range.len())), take(values, &picks, None).map_err(bad)?))
     }
 
-    /// What an array, a map or a tuple holds. NULL is the default there where the wanted type has none.
-    fn element(&mut self, array: &ArrayRef, field: &Field, wanted: Option<&Type>) -> Result<(Type, ArrayRef)> {
-        let (ty, array) = self.column(array, field, wanted)?;
-        let Some(wanted) = wanted.filter(|to| self.reading.null_as_default && ty.is_nullable() && !to.is_nullable())
-        else {
-            return Ok((ty, array));
-        };
-        let ty = if *ty.base() == Type::Nothing { wanted.clone() } else { ty.base().clone() };
-        let default = array_of(&[Value::default_of(&ty)], &ty)?;
-        self.unpack(array.len(), value_bytes(&default) as usize)?;
-        self.reserve(array.len(), size_of::<(usize, usize)>())?;
-        let values = if array.null_count() == array.len() { &default } else { &array };
-        let picks: Vec<_> = (0..array.len()).map(|row| if array.is_null(row) { (1, 0) } else { (0, row) }).collect();
-        Ok((ty, interleave(&[values.as_ref(), default.as_ref()], &picks).map_err(bad)?))
-    }
-
     fn map(&mut self, map: &MapArray, wanted: Option<&Type>) -> Result<(Type, ArrayRef)> {
         let entries: ArrayRef = Arc::new(map.entries().clone());
         let (offsets, pairs) = self.emptied(map.offsets(), map.nulls(), &entries)?;
@@ -164,7 +148,7 @@ impl<'a> Import<'a> {
         };
         let wanted = if let Some(Type::Map(k, v)) = wanted { Some((&**k, &**v)) } else { None };
         let (k, keys) = self.column(keys, key, wanted.map(|(k, _)| k))?;
-        let (v, values) = self.element(values, value, wanted.map(|(_, v)| v))?;
+        let (v, values) = self.column(values, value, wanted.map(|(_, v)| v))?;
         let ty = Type::map(k, v);
         let DataType::Map(entries, _) = ty.carrier() else { return Err(bad("a map without entries")) };
         let DataType::Struct(fields) = entries.data_type().clone() else { return Err(bad("a map without entries")) };
@@ -198,8 +182,8 @@ impl<'a> Import<'a> {
             let named = to.iter().find(|(name, _)| name.as_deref().is_some_and(|name| rules.same(name, field.name())));
             let wanted = named.or(to.get(i).filter(|(name, _)| name.is_none())).map(|(_, ty)| ty);
             let (ty, part) = match nulls {
-                Some(_) => self.element(&is_null(array).and_then(|n| nullif(part, &n)).map_err(bad)?, field, wanted)?,
-                None => self.element(part, field, wanted)?,
+                Some(_) => self.column(&is_null(array).and_then(|n| nullif(part, &n)).map_err(bad)?, field, wanted)?,
+                None => self.column(part, field, wanted)?,
             };
             // The cast finds it by the name in the case that is wanted.
             let name = named.and_then(|(name, _)| name.as_deref()).unwrap_or(field.name().as_str());

@@ -58,8 +58,14 @@ impl<'a> Binder<'a> {
         }
         let distinct = f.name.starts_with("countDistinct") || f.name.starts_with("COUNTDistinct");
         let settings = self.settings();
+        let with_if = settings.bool_or("rewrite_count_distinct_if_with_count_distinct_implementation", false)?;
+        // With other combinators ClickHouse counts exactly.
+        let is_chosen = |rest: &str| rest.is_empty() || rest == "If" && with_if;
         let name = match (name.strip_prefix("uniqExact"), settings.get("count_distinct_implementation")) {
-            (Some(rest), Some(chosen)) if distinct => format!("{chosen}{rest}"),
+            (Some(rest), Some(chosen)) if distinct && is_chosen(rest) => format!("{chosen}{rest}"),
+            (_, Some(chosen)) if chosen != "uniqExact" && f.name.eq_ignore_ascii_case("countIfDistinct") => {
+                format!("{chosen}If")
+            }
             _ => name,
         };
         let null = settings.bool_or("aggregate_functions_null_for_empty", false)?;

@@ -133,8 +133,12 @@ impl<'a> Binder<'a> {
                     // Whether FINAL of what reads no tables is an error is up to the reader: for a Merge table it is none.
                     is_unseen = is_final && !super::sample::reads_tables(f);
                     (from.first.is_final, from.first.sample) = (is_final && !is_unseen, self.sample.borrow().clone());
+                    let name = |name: &str| ast::Expr::bare(ast::ExprKind::Identifier(vec![ast::Ident::new(name)]));
+                    if shards::is_remote(f) && self.behind_address(f)?.0 > 1 {
+                        let facts = [shards::NUMBER, shards::COUNT].into_iter();
+                        select.projection.extend(facts.filter(|c| schema.column_named(c).is_none()).map(name));
+                    }
                     if self.hands_origin_on(f) {
-                        let name = |name: &str| ast::Expr::bare(ast::ExprKind::Identifier(vec![ast::Ident::new(name)]));
                         select.projection.extend(ORIGIN.into_iter().filter(|c| has_origin_behind(schema, c)).map(name));
                     }
                 }
@@ -159,8 +163,7 @@ impl<'a> Binder<'a> {
                 };
                 let (plan, source) = match schema.engine {
                     Engine::Distributed => {
-                        let tables = (0..shards::of_table(schema)).map(|_| table());
-                        self.of_shards(tables.collect::<Result<_>>()?, None)?
+                        self.of_shards((shards::of_table(schema), shards::has_key(schema)), table, None)?
                     }
                     _ => table()?,
                 };

@@ -464,13 +464,21 @@ impl<'a> Binder<'a> {
             }
         });
         let array = as_array(array, "Function arrayJoin", &self.env.context)?;
-        if let Some((id, _, ty)) = s.joined.iter().find(|(_, k, _)| *k == key) {
-            return Ok(Expr::column(*id, ty.clone()));
+        let (id, item) = match s.joined.iter().find(|(_, k, _)| *k == key) {
+            Some((id, _, item)) => (*id, item.clone()),
+            None => {
+                self.count_step(s.joined.len())?;
+                let (id, item) = (self.fresh(), item_type(&array.ty));
+                s.joined.push((id, key.clone(), item.clone()));
+                s.pending.push((id, key, array));
+                (id, item)
+            }
+        };
+        if s.in_aggregate {
+            s.joined_for_groups.push(id);
+        } else if s.in_window {
+            s.joined_for_windows.push(id);
         }
-        self.count_step(s.joined.len())?;
-        let (id, item) = (self.fresh(), item_type(&array.ty));
-        s.joined.push((id, key.clone(), item.clone()));
-        s.pending.push((id, key, array));
         Ok(Expr::column(id, item))
     }
 

@@ -1,5 +1,5 @@
 //! Calls of arrayJoin that repeat no rows, and aggregates that make no group, because ClickHouse drops what they stand in: the branch
-//! that a constant never takes, a condition that always holds, the arguments of `indexHint`.
+//! that a constant never takes, a condition that always holds, the arguments of `indexHint`, those that a lambda does not use.
 //!
 //! Invariant: only what was first asked for in that place is forgotten; who names it later asks anew. `first` tells it: the number
 //! of the first column that was made there.
@@ -11,6 +11,7 @@ use crate::expr::{Expr, ExprKind};
 use crate::func::EvalContext;
 use crate::plan::ColId;
 use crate::sql::ast;
+use crate::sql::rewrite::{columns_read, is_within};
 use olly_types::Result;
 use olly_types::error::tried;
 use std::collections::{HashMap, HashSet};
@@ -96,6 +97,20 @@ impl Scope<'_> {
         let gone: HashSet<ColId> = calls.chain(self.windows.iter().map(|window| window.column.id)).collect();
         if gone.iter().any(|id| *id >= first) {
             self.forget(gone, Vec::new(), first);
+        }
+    }
+
+    /// Forgets what the arguments of a lambda have asked for that its body, which is bound as `made`, neither names nor reads.
+    pub(super) fn forget_unused(&mut self, l: &ast::Lambda, arguments: &[(String, Expr)], made: &Expr, first: ColId) {
+        if self.joined.is_empty() && self.aggs.is_empty() && self.windows.is_empty() {
+            return;
+        }
+        let named = columns_read(&l.body);
+        let (used, unused): (Vec<_>, Vec<_>) =
+            arguments.iter().partition(|(parameter, _)| named.iter().any(|name| is_within(name, parameter)));
+        if !unused.is_empty() {
+            let gone = self.made_for(unused.iter().flat_map(|(_, e)| e.columns()).collect());
+            self.forget(gone, used.iter().map(|(_, e)| e).chain([made]).flat_map(Expr::columns).collect(), first);
         }
     }
 

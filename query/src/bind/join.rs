@@ -135,9 +135,11 @@ impl Binder<'_> {
             let nulls = self.settings().bool_or("join_use_nulls", false)?;
             super::keyed_table::fits(&table, join.kind, strictness, nulls)?;
         }
-        if way.optional[0] && self.shard.get().is_none() && s.sources.first().is_some_and(super::shards::has_several) {
-            // Each of them would give the right table's rows without a partner.
-            return Err(Error::unsupported("RIGHT and FULL JOIN of a table on several shards"));
+        // Each of them would use the right table's rows for itself: give those without a partner, or take each once.
+        let takes_once =
+            join.kind == JoinKind::Paste || join.kind == JoinKind::Inner && strictness == JoinStrictness::Any && !old;
+        if (way.optional[0] || takes_once) && s.sources.first().is_some_and(super::shards::has_several) {
+            return Err(Error::unsupported("RIGHT, FULL, ANY INNER and PASTE JOIN of a table on several shards"));
         }
         self.note_direct(&source)?;
         let before = s.sources.len();
@@ -324,7 +326,8 @@ impl Binder<'_> {
             // A constant beside ASOF asks nothing of a partner.
             let is_mixed = rest.iter().any(|e| !(within(e, &left_ids) || way.asof && e.as_literal().is_some()));
             *pick = picked(way, *pick, &alternatives, is_mixed)?;
-            let takes_last = self.settings().bool_or("join_any_take_last_row", false)?;
+            let takes_last = self.settings().bool_or("join_any_take_last_row", false)?
+                && !self.settings().joins_only_by(&["partial_merge", "full_sorting_merge"]);
             if takes_last && looks_up && !is_mixed && *pick != Pick::Same {
                 let [only] = alternatives.as_slice() else {
                     return Err(Error::unsupported("join_any_take_last_row in a JOIN by alternatives (OR)"));

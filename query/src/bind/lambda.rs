@@ -247,7 +247,7 @@ impl Binder<'_> {
         if s.resolving.contains(&own) {
             return Err(Error::new(Code::UnsupportedMethod, format!("Recursive lambda {}", f.name)));
         }
-        let (mut args, mut lambdas) = (Vec::new(), Vec::new());
+        let (mut args, mut lambdas, first) = (Vec::new(), Vec::new(), self.next.get());
         for a in &f.args {
             match self.named_lambda(a, s)? {
                 Some(lambda) => lambdas.push((args.len() + lambdas.len(), lambda)),
@@ -271,9 +271,11 @@ impl Binder<'_> {
         s.resolving.push(own);
         let body = self.body(l, s);
         s.resolving.pop();
-        s.lets.pop();
+        let called = s.lets.pop();
         s.passed.truncate(known);
-        body
+        let body = body?;
+        s.forget_unused(l, &called.map(|own| own.values).unwrap_or_default(), &body, first);
+        Ok(body)
     }
 
     /// The lambda that an argument names, where the name is no value's.

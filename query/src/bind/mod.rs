@@ -190,9 +190,8 @@ pub struct Binder<'a> {
     defines_view: Cell<bool>,
     /// Whether nobody will run what is being bound: its sets may stay empty.
     is_idle: Cell<bool>,
-    /// Of tables on several shards the one that is read alone, and how many there were.
+    /// The one shard to read of the table that is bound next, which takes it.
     shard: Cell<Option<usize>>,
-    shards: Cell<usize>,
     /// Tables read, for EXPLAIN ESTIMATE and the query log.
     pub scans: RefCell<Vec<Rc<RefCell<Scan>>>>,
 }
@@ -233,7 +232,6 @@ impl<'a> Binder<'a> {
             sample: RefCell::default(),
             reads_sets: false,
             shard: Cell::new(None),
-            shards: Cell::new(1),
             loads: Cell::new(false),
             members: Cell::new(false),
             indirect: Cell::new(false),

@@ -100,6 +100,10 @@ pub(crate) struct Scope<'q> {
     pub attached: Vec<correlated::Attached>,
     /// All arrayJoin calls seen.
     pub joined: Vec<(ColId, String, Type)>,
+    /// Those that are named in aggregates or keys, and in windows: they are done before these, also where folding has left nothing that reads
+    /// their items.
+    pub joined_for_groups: Vec<ColId>,
+    pub joined_for_windows: Vec<ColId>,
     /// What ARRAY JOIN has joined so far.
     pub items: Vec<array_join::Item>,
     pub lambdas: Vec<Vec<(String, Type)>>,
@@ -166,6 +170,8 @@ impl<'q> Scope<'q> {
             has_groups: false,
             grouped: None,
             in_aggregate: false,
+            joined_for_groups: Vec::new(),
+            joined_for_windows: Vec::new(),
             plain: false,
             windows: Vec::new(),
             definitions: &[],

@@ -100,6 +100,16 @@ pub(super) fn of_table(schema: &TableSchema) -> usize {
     of_cluster(cluster.trim_matches(|c| "'`\"".contains(c))).unwrap_or(1)
 }
 
+/// Whether it names a sharding key, behind its cluster, database and table.
+pub(super) fn has_key(schema: &TableSchema) -> bool {
+    schema.engine_arguments.as_deref().is_some_and(|arguments| arguments.split(',').count() > 3)
+}
+
+/// Whether a table function reads its table on shards.
+pub(super) fn is_remote(f: &ast::FunctionCall) -> bool {
+    matches!(f.name.as_str(), "remote" | "cluster" | "clusterAllReplicas")
+}
+
 impl Binder<'_> {
     /// A query; with `distributed_group_by_no_merge` each shard of its table answers it for itself.
     pub(super) fn by_shards<'q>(
@@ -109,14 +119,16 @@ impl Binder<'_> {
         with: &[&'q ast::Select],
     ) -> Result<Bound> {
         let apart = self.settings().u64_or("distributed_group_by_no_merge", 0)?;
-        let named = |item: &&ast::WithItem| matches!(item, ast::WithItem::Cte { .. });
-        let direct = match select.from.as_ref().map(|from| &from.first.kind) {
-            Some(ast::TableExprKind::Table(name)) => name.database.is_some() || !select.with.iter().any(|i| named(&i)),
-            Some(ast::TableExprKind::Function(_)) => true,
-            _ => false,
-        };
-        if apart == 0 || !direct || self.shard.get().is_some() {
+        // One that is asked for already: this is the query of a table `AS remote(…)`.
+        if apart == 0 || self.shard.get().is_some() {
             return self.select(select, outer, with);
+        }
+        let shards = self.shards_of_first(select, outer, with)?;
+        if shards < 2 {
+            return self.select(select, outer, with);
+        }
+        if apart > 1 {
+            return Err(Error::unsupported("distributed_group_by_no_merge = 2 of several shards"));
         }
         let answer = |shard: usize| {
             self.shard.set(Some(shard));
@@ -124,35 +136,60 @@ impl Binder<'_> {
             self.shard.set(None);
             bound
         };
-        self.shards.set(1);
-        let mut all = vec![answer(0)?];
-        let shards = self.shards.get();
-        if apart > 1 && shards > 1 {
-            return Err(Error::unsupported("distributed_group_by_no_merge = 2 of several shards"));
-        }
-        for shard in 1..shards {
-            all.push(answer(shard)?);
-        }
-        self.union_of(all, false)
+        self.union_of((0..shards).map(answer).collect::<Result<_>>()?, false)
     }
 
-    /// One table, bound once for each shard, as the rows of all.
-    pub(super) fn of_shards(&self, mut tables: Vec<(Plan, Source)>, alias: Option<String>) -> Result<(Plan, Source)> {
-        if tables.len() == 1
-            && let Some((plan, mut source)) = tables.pop()
-        {
-            for name in [NUMBER, COUNT] {
-                let target = Target::Alias("toUInt32(1)".into());
+    /// On how many shards the first table of a query is. Those of its other tables, and of views, are read as one table.
+    fn shards_of_first(&self, select: &ast::Select, outer: &Outer<'_>, with: &[&ast::Select]) -> Result<usize> {
+        let name = match select.from.as_ref().map(|from| &from.first.kind) {
+            Some(ast::TableExprKind::Function(f)) if is_remote(f) => return Ok(self.behind_address(f)?.0),
+            Some(ast::TableExprKind::Table(name)) => name,
+            _ => return Ok(1),
+        };
+        let own = &name.name.value;
+        let is_it = |item: &ast::WithItem| matches!(item, ast::WithItem::Cte { name, .. } if name.value == *own);
+        let is_cte = outer.ctes.contains_key(own) || with.iter().chain([&select]).flat_map(|s| &s.with).any(is_it);
+        let database = match &name.database {
+            Some(database) => database.value.as_str(),
+            None if is_cte || self.env.session.temporary(own).is_some() => return Ok(1),
+            None if self.env.external.iter().any(|(name, _)| name == own) => return Ok(1),
+            None => self.database_of(&self.env.database, own),
+        };
+        match self.table_to_read(database, own) {
+            Some(table) if table.engine == Engine::Distributed => Ok(of_table(&table)),
+            Some(table) if table.engine == Engine::Proxy => match super::behind::query_of(&table)? {
+                ast::Query::Select(select) => self.shards_of_first(&select, &Outer::default(), &[]),
+                _ => Ok(1),
+            },
+            _ => Ok(1),
+        }
+    }
+
+    /// One table on so many shards, which `table` binds for each, as the rows of all; or of the one that [`Binder::by_shards`] asks for.
+    /// `has_key`: the table names a sharding key.
+    pub(super) fn of_shards(
+        &self,
+        (count, has_key): (usize, bool),
+        table: impl Fn() -> Result<(Plan, Source)>,
+        alias: Option<String>,
+    ) -> Result<(Plan, Source)> {
+        if count > 1 && has_key && self.settings().bool_or("optimize_skip_unused_shards", false)? {
+            // Here each of them has all rows, whatever the key says.
+            return Err(Error::unsupported("optimize_skip_unused_shards of several shards"));
+        }
+        let facts = |shard: usize| [(NUMBER, shard as u64 + 1), (COUNT, count as u64)];
+        if let Some(shard) = self.shard.take().or((count == 1).then_some(0)) {
+            let (plan, mut source) = table()?;
+            for (name, value) in facts(shard) {
+                let target = Target::Alias(format!("toUInt32({value})").into());
                 source.columns.push(SourceColumn { name: name.into(), ty: Type::UInt32, target, asterisk: false });
             }
             return Ok((plan, source));
         }
-        let count = tables.len() as u64;
-        self.shards.set(self.shards.get().max(tables.len()));
-        let read = |shard: &u64| self.shard.get().is_none_or(|one| one as u64 + 1 == *shard);
-        let parts = tables.into_iter().zip(1..).filter(|(_, shard)| read(shard)).map(|((plan, source), shard)| {
+        let parts = (0..count).map(|shard| {
+            let (plan, source) = table()?;
             let (plan, mut own) = self.part(plan, source, |_| true)?;
-            for (name, value) in [(NUMBER, shard), (COUNT, count)] {
+            for (name, value) in facts(shard) {
                 own.push((name.into(), Expr::literal(Value::UInt(value), Type::UInt32), false));
             }
             Ok((plan, own))

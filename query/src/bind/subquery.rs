@@ -198,7 +198,7 @@ impl Binder<'_> {
         let open: Vec<&String> = borrowed.iter().map(|(_, name)| name).filter(|name| seen.contains(*name)).collect();
         let arguments = lets.iter().flat_map(|call| &call.values).filter(|(name, _)| seen.contains(name));
         let arguments: Vec<_> = arguments.map(|(name, e)| (name, e.as_literal().map(|_| e.key()))).collect();
-        let all = (texts, ctes, settings, given, open, arguments, self.shard.get(), self.indirect.get());
+        let all = (texts, ctes, settings, given, open, arguments, self.indirect.get());
         Some(content_hash(format!("{all:?}").as_bytes()))
     }
 

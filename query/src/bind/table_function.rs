@@ -108,8 +108,8 @@ impl Binder<'_> {
             "merge" => self.merge(f, alias, None),
             "remote" | "cluster" | "clusterAllReplicas" => {
                 let (shards, table) = self.behind_address(f)?;
-                let tables = (0..shards).map(|_| self.table_of(f, table, alias.clone())).collect::<Result<_>>()?;
-                self.of_shards(tables, alias)
+                let has_key = shards > 1 && self.ends_with_key(f, table)?;
+                self.of_shards((shards, has_key), || self.table_of(f, table, alias.clone()), alias.clone())
             }
             name if KNOWN.contains(&name) => Err(Error::unsupported(format!("table function {name}"))),
             name => {

@@ -94,7 +94,9 @@ impl Binder<'_> {
             all.push((SAMPLE_FACTOR, Type::Float64, text("1")));
             all.push(("_row_exists", Type::UInt8, text("1")));
             all.push(("_disk_name", label.clone(), text("'default'")));
-            all.push(("_part_uuid", Type::Uuid, text("'00000000-0000-0000-0000-000000000000'")));
+            if !schema.is_on("assign_part_uuids") {
+                all.push(("_part_uuid", Type::Uuid, text("'00000000-0000-0000-0000-000000000000'")));
+            }
             let key = partition(schema);
             if let Some(key) = &key {
                 let ty = Type::tuple(key.iter().map(|part| part.ty.clone()));

@@ -240,6 +240,11 @@ impl Settings {
     pub(crate) fn ends_quietly(&self) -> bool {
         self.get("timeout_overflow_mode") == Some("break")
     }
+    /// Whether `join_algorithm` leaves ClickHouse no other algorithm than these. Joins are done in one way here, but answer as those do.
+    pub fn joins_only_by(&self, algorithms: &[&str]) -> bool {
+        self.get("join_algorithm").is_some_and(|list| list.split(',').all(|one| algorithms.contains(&one.trim())))
+    }
+
     /// What settings want of functions.
     pub fn function_modes(&self) -> Result<crate::func::Modes> {
         let given = |name: &str| self.get(name).map(|_| self.u64_or(name, 0)).transpose();

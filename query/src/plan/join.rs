@@ -33,8 +33,10 @@ fn is_lookup(side: &Plan) -> bool {
 impl Lower<'_> {
     pub(super) fn join(&self, join: &Parts<'_>) -> Result<LogicalPlan> {
         let (left, right) = (self.plan(join.left)?, self.plan(join.right)?);
-        // ClickHouse limits the hash tables that it makes: none without keys, and none for a Join table.
+        // ClickHouse limits the hash tables that it makes: none without keys, none for a Join table, and none by algorithms that spill.
         let is_hashed = !matches!(join.kind, Join::Cross | Join::Match { pick: Pick::Same, .. });
+        let is_hashed =
+            is_hashed && !self.env.settings.joins_only_by(&["grace_hash", "partial_merge", "full_sorting_merge"]);
         let is_limited = is_hashed && !is_lookup(join.left) && !is_lookup(join.right);
         let right = if is_limited { self.kept(right, Limited::Join)? } else { right };
         let (left_columns, right_columns) = (join.left.columns(), join.right.columns());

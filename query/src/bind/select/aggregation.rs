@@ -88,7 +88,7 @@ impl Binder<'_> {
             let arrays: Vec<ColId> = pending.iter().map(|(id, ..)| *id).collect();
             let of_subqueries = s.attached.iter().flat_map(|subquery| subquery.reads()).flat_map(|(_, e)| e.columns());
             let read = of_subqueries.chain(clauses.having.iter().flat_map(Expr::columns)).collect();
-            let mut pending = clauses.keep_late(pending, read);
+            let mut pending = clauses.keep_late(pending, read, s);
             // Keys of ORDER BY are computed before the list.
             let sorted = clauses.order.iter().any(|key| key.expr.columns().iter().any(|id| arrays.contains(id)));
             let mut late = arrays;
@@ -211,7 +211,7 @@ impl Binder<'_> {
         }
         // HAVING that asks for elements of arrays comes behind them.
         let of_subqueries = subqueries.iter().flat_map(|(_, reads): &(_, Vec<(ColId, Expr)>)| reads).map(|(_, e)| e);
-        let after = clauses.keep_late(after, of_subqueries.chain(&having).flat_map(Expr::columns).collect());
+        let after = clauses.keep_late(after, of_subqueries.chain(&having).flat_map(Expr::columns).collect(), s);
         plan = join_arrays(plan, after);
         plan = self.join_to_groups(plan, subqueries)?;
         if let Some(mut h) = having {

@@ -71,11 +71,17 @@ impl Clauses {
 
     /// Keeps the calls of arrayJoin that are done behind the windows, and gives back the others. `read`: columns that are read
     /// before these.
-    fn keep_late(&mut self, calls: Vec<(ColId, String, Expr)>, mut read: Vec<ColId>) -> Vec<(ColId, String, Expr)> {
+    fn keep_late(
+        &mut self,
+        calls: Vec<(ColId, String, Expr)>,
+        mut read: Vec<ColId>,
+        s: &Scope<'_>,
+    ) -> Vec<(ColId, String, Expr)> {
         if self.windows.is_empty() {
             return calls;
         }
         read.extend(self.windows.iter_mut().flat_map(WindowCall::exprs).flat_map(|e| e.columns()));
+        read.extend(&s.joined_for_windows);
         // Each stands behind those that it reads.
         for (id, _, array) in calls.iter().rev() {
             if read.contains(id) {
@@ -127,9 +133,13 @@ impl Binder<'_> {
         s.forget_constant_columns();
         // Group keys before the list: aliases they use are bound without aggregates.
         let mut group = self.group_by(sel, &mut s)?;
+        super::grouping::join_for_keys(&mut s);
         let mut items = self.list(sel, &replaced, &mut s)?;
         if self.sets_of_all(&items, &mut group, &mut s)? {
             items = self.list(sel, &replaced, &mut s)?;
+        }
+        if group.all {
+            super::grouping::join_for_keys(&mut s);
         }
         let having = sel.having.as_ref().map(|e| self.condition(e, &mut s)).transpose()?;
         if having.iter().flat_map(Expr::columns).any(|c| s.of_window(c)) {

@@ -9,7 +9,7 @@ use olly_types::{Code, Error, Result};
 
 impl Binder<'_> {
     /// What follows in `remote`, `cluster` and `clusterAllReplicas` what must mean this server, and how many shards that is.
-    pub(super) fn behind_address<'f>(&self, f: &'f ast::FunctionCall) -> Result<(usize, &'f [ast::Expr])> {
+    pub(crate) fn behind_address<'f>(&self, f: &'f ast::FunctionCall) -> Result<(usize, &'f [ast::Expr])> {
         if f.name == "remote" {
             let Some((address, table)) = f.args.split_first() else {
                 return Err(arguments(f, "an address and a table"));
@@ -36,7 +36,7 @@ impl Binder<'_> {
 
     /// Whether a function hands on the `_table` and `_database` of what it reads.
     pub(crate) fn hands_origin_on(&self, f: &ast::FunctionCall) -> bool {
-        if !matches!(f.name.as_str(), "remote" | "cluster" | "clusterAllReplicas") {
+        if !shards::is_remote(f) {
             return f.name == "merge";
         }
         let Ok((_, [first, rest @ ..])) = self.behind_address(f) else { return true };
@@ -69,6 +69,14 @@ impl Binder<'_> {
             },
         };
         Ok(TableName { database: Some(ast::Ident::new(database)), name: ast::Ident::new(table) })
+    }
+
+    /// Whether the last of these arguments, which follow the address, is a sharding key: no part of the table's name, nor a text.
+    pub(super) fn ends_with_key(&self, f: &ast::FunctionCall, args: &[ast::Expr]) -> Result<bool> {
+        let [first, rest @ ..] = args else { return Ok(false) };
+        let is_whole = self.function_in(f, first).is_some() || self.text(f, first)?.contains('.');
+        let last = rest.get(usize::from(!is_whole)..).and_then(<[_]>::last);
+        Ok(last.is_some_and(|e| !matches!(e.kind, ExprKind::Literal(ast::Literal::String(_)))))
     }
 
     /// The table that `remote` and `cluster` name: `db.table`, `db, table`, or a function.
