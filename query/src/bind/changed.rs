@@ -176,6 +176,11 @@ impl Binder<'_> {
         if !scope.attached.is_empty() {
             return Err(Error::unsupported("a correlated subquery in a mutation"));
         }
+        // ClickHouse computes the values and all terms of the condition for whole parts; here they would see the rows that are left.
+        let is_behind = predicate.call("and").is_some_and(|terms| terms.iter().any(Expr::depends_on_order));
+        if is_behind || predicate.as_literal().is_none() && values.values().any(Expr::depends_on_order) {
+            return Err(Error::unsupported("rowNumberInAllBlocks and its like beside the condition of a mutation"));
+        }
         // A row gets the values by which it was found. What only these ask of chance is drawn for the rows that are left.
         if !predicate.deterministic() {
             plan = self.share_random(plan, vec![&mut predicate], values.values_mut().collect(), &[]);

@@ -193,6 +193,7 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&Alter
     if !mutations.is_empty() {
         let own = mutate::with_rows(env, table);
         mutate::commands(env, table, &mutations, format_alter_command)?;
+        super::expire::behind_updates(env, table, &mutations);
         let whole = mutations.iter().copied().find(|c| matches!(c, AlterCommand::MaterializeTtl { partition: None }));
         if let (Some(command), Ok(own)) = (whole, own)
             && !own.earlier_ttls.is_empty()

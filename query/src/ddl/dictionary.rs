@@ -374,7 +374,7 @@ pub fn layout_of(d: &ast::CreateDictionary) -> &'static str {
 /// What NULL stands for in an attribute that is declared with this type and is an end of the range: the least or the greatest value.
 /// These are the ends of its bits, as in ClickHouse, also where the type has fewer values.
 pub(crate) fn open_end(d: &ast::CreateDictionary, name: &str, declared: &Type) -> Option<Value> {
-    let (least, most) = d.range.as_ref().filter(|_| declared.is_nullable())?;
+    let (least, most) = d.range.as_ref()?;
     let (low, high) = match declared.base() {
         Type::Date => integer_range(&Type::UInt16),
         Type::Date32 => integer_range(&Type::Int32),

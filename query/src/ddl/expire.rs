@@ -4,18 +4,19 @@
 
 use super::changes::Changes;
 use super::keys::is_drawn_anew;
-use super::mutate::{Meant, rewrite_settled, settled, snapshot_of_step};
+use super::mutate::{Meant, changeable, rewrite_settled, settled, snapshot_of_step};
 use super::older_rows::{is_young, is_young_time};
 use super::optimize::{fold, stays};
 use super::readers::is_among;
 use super::ttl::{self, Occasion};
 use crate::bind::Binder;
-use crate::bind::changed::{AsRead, Placed};
+use crate::bind::changed::{AsRead, Placed, made_of};
 use crate::bind::expiry::{Hidden, TtlView};
 use crate::engine::execute::with_binder;
 use crate::exec::runs::Runs;
 use crate::exec::{QueryEnv, run};
-use olly_types::port::Settled;
+use crate::sql::ast::AlterCommand;
+use olly_types::port::{Merges, Settled};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{ColumnId, Result};
 use std::sync::Arc;
@@ -61,6 +62,30 @@ pub(super) fn expire(env: &Arc<QueryEnv>, table: &TableSchema, meant: &Meant, oc
         })?;
     }
     Ok(())
+}
+
+/// Behind an ALTER that has updated a column which a TTL reads, as in ClickHouse: what a TTL merge would do later is done at once.
+/// The statement has succeeded, whatever becomes of this.
+pub(super) fn behind_updates(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&AlterCommand]) {
+    let Ok(table) = &changeable(env, table) else { return };
+    // Of a table that folds rows the one that has expired may hide an earlier one.
+    let waits = table.fold.is_some() || table.is_on("ttl_only_drop_parts") || !table.expires_by_itself();
+    if waits || env.shared.proposer.are_stopped(table.id, Merges::OfTtl) {
+        return;
+    }
+    let mut assigned = Vec::new();
+    for command in commands {
+        if let AlterCommand::Update { assignments, .. } = command {
+            assigned.extend(assignments.iter().filter_map(|(name, _)| table.column_named(&name.value)));
+        }
+    }
+    let read: Vec<String> = ttl::all(table).into_iter().flat_map(ttl::names).collect();
+    let made = made_of(table, assigned.iter().map(|c| c.id));
+    if assigned.into_iter().chain(made).any(|c| is_among(&table.columns, &read, c))
+        && let Err(error) = expire(env, table, &Meant::default(), Occasion::Merge)
+    {
+        tracing::warn!(%error, table = %table.table_ref(), "rows that an UPDATE has made expire stay until a TTL merge");
+    }
 }
 
 impl Expiry<'_> {

@@ -158,6 +158,10 @@ impl<'a> Step<'a> {
         use AlterCommand::*;
         let (partition, action) = match command {
             Delete { partition, filter } => (partition, Action::Change(filter, &[])),
+            // What `DELETE FROM` is to ClickHouse.
+            Update { assignments, partition, filter } if hides_rows(table, assignments) => {
+                (partition, Action::Change(filter, &[]))
+            }
             Update { assignments, partition, filter } => {
                 updates(table, assignments)?;
                 (partition, Action::Change(filter, assignments))
@@ -236,6 +240,13 @@ impl<'a> Step<'a> {
             Action::Nothing => Ok(()),
         }
     }
+}
+
+/// Whether the assignments are `_row_exists = 0` alone.
+fn hides_rows(table: &TableSchema, assignments: &[(ast::Ident, ast::Expr)]) -> bool {
+    let [(name, value)] = assignments else { return false };
+    let is_zero = matches!(value.kind, ast::ExprKind::Literal(ast::Literal::UInt(0)));
+    is_zero && name.value == "_row_exists" && table.engine.is_merge_tree() && table.column_named(&name.value).is_none()
 }
 
 /// The columns of each scan of the table among those of a command that was bound, but for the first, which is the command's own.
