@@ -74,10 +74,16 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
             call_named(name, [x].into_iter().chain(args.iter().skip(1).cloned()).collect(), context)?
         }
         ("toUnixTimestamp", [n]) if n.ty.base().is_number() || n.ty.base().is_decimal() => call("toUInt32", &[n])?,
-        ("toDateTime", [x, digits, zone @ ..]) if digits.ty.is_integer() && zone.len() < 2 => {
+        (
+            "toDateTime"
+            | "parseDateTimeBestEffort"
+            | "parseDateTimeBestEffortOrNull"
+            | "parseDateTimeBestEffortOrZero",
+            [x, digits, zone @ ..],
+        ) if digits.ty.is_integer() && zone.len() < 2 => {
             let whole = digits.as_literal() == Some(&Value::UInt(0));
             let args: Vec<&Expr> = [x].into_iter().chain((!whole).then_some(digits)).chain(zone).collect();
-            call(if whole { name } else { "toDateTime64" }, &args)?
+            call(&name.replace("DateTime", if whole { "DateTime" } else { "DateTime64" }), &args)?
         }
         ("toDate" | "toDate32", [x, zone]) if is_zone(zone) => match x.ty.base() {
             _ if is_time(x) => call(name, &[&call("toTimeZone", &[x, zone])?])?,

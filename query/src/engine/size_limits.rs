@@ -103,14 +103,19 @@ pub struct SizeLimit {
 }
 
 impl SizeLimit {
+    /// 1 where a step ends as soon as it has reached its size, 0 where only once it has passed it.
+    pub fn spare(&self) -> u64 {
+        let is_kept = matches!(self.of, Limited::Sort | Limited::Distinct | Limited::Join | Limited::Set);
+        u64::from(self.overflow != Overflow::Throw && (is_kept || self.of == Limited::Answer))
+    }
+
     /// Whether a step that has so many rows and bytes goes on.
     ///
     /// # Errors
     /// Under [`Overflow::Throw`] 191 for what is kept in a hash table, else 396.
     pub fn admits(&self, rows: u64, bytes: u64) -> Result<bool> {
         let ends = self.overflow != Overflow::Throw;
-        // An answer ends as soon as it has reached its size.
-        let spare = u64::from(ends && self.of == Limited::Answer);
+        let spare = self.spare();
         let sizes = [("rows", self.rows, rows), ("bytes", self.bytes, bytes)];
         let Some((what, most, current)) = sizes.into_iter().find(|(_, most, now)| *most > 0 && *now > most - spare)
         else {

@@ -5,7 +5,7 @@ use super::conversion::{from_text, to, to_nullable_type, to_type, zone};
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls};
 use arrow::array::{ArrayRef, AsArray};
-use olly_types::text::{BestEffort, ColumnBuilder, parse_best_effort};
+use olly_types::text::{BestEffort, ColumnBuilder, parse_best_effort, ticks_in_range, time_within};
 use olly_types::ty::IntervalUnit;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -121,7 +121,7 @@ pub const FUNCTIONS: &[Function] = &[
         name: "parseDateTimeBestEffort",
         aliases: &["parseDateTime32BestEffort"],
         arity: (1, 2),
-        syntax: "parseDateTimeBestEffort(s[, zone])",
+        syntax: "parseDateTimeBestEffort(s[, precision][, zone])",
         description: "DateTime of a text in any usual notation.",
         examples: &["SELECT parseDateTimeBestEffort('2024-01-01T00:00:00Z', 'UTC')"],
         infer: |a| from_text(a, "parseDateTimeBestEffort").and_then(|()| datetime_type(a, "parseDateTimeBestEffort")),
@@ -132,7 +132,7 @@ pub const FUNCTIONS: &[Function] = &[
         name: "parseDateTimeBestEffortOrNull",
         aliases: &["parseDateTime32BestEffortOrNull"],
         arity: (1, 2),
-        syntax: "parseDateTimeBestEffortOrNull(s[, zone])",
+        syntax: "parseDateTimeBestEffortOrNull(s[, precision][, zone])",
         description: "DateTime of a text in any usual notation, NULL where it is none.",
         examples: &["SELECT parseDateTimeBestEffortOrNull('x')"],
         infer: |a| {
@@ -147,7 +147,7 @@ pub const FUNCTIONS: &[Function] = &[
         name: "parseDateTimeBestEffortOrZero",
         aliases: &["parseDateTime32BestEffortOrZero"],
         arity: (1, 2),
-        syntax: "parseDateTimeBestEffortOrZero(s[, zone])",
+        syntax: "parseDateTimeBestEffortOrZero(s[, precision][, zone])",
         description: "DateTime of a text in any usual notation, 0 where it is none.",
         examples: &["SELECT toUnixTimestamp(parseDateTimeBestEffortOrZero('x'))"],
         infer: |a| {
@@ -298,8 +298,7 @@ pub(super) fn best_effort(call: &Call<'_>, on_error: OnError, us: bool) -> Resul
         fractional: digits.is_some(),
     };
     let texts = super::cast::text_options(call.context)?;
-    let within =
-        |ticks| if digits.is_some() { Ok(ticks) } else { olly_types::text::time_within(ticks, &target, &texts) };
+    let within = |ticks| if digits.is_some() { ticks_in_range(ticks) } else { time_within(ticks, &target, &texts) };
     let mut out =
         ColumnBuilder::new(&if on_error == OnError::Null { Type::nullable(target.clone()) } else { target.clone() });
     for text in array.as_binary_view().iter() {

@@ -242,7 +242,10 @@ impl<'a> Lower<'a> {
                 let columns = input.columns();
                 let keys: Vec<(Col, Expr)> = columns.iter().map(|c| (c.clone(), c.expr())).collect();
                 // Groups are dealt out to partitions, and would lose the order of the rows.
-                let rows = match input.is_of_first_rows() {
+                // Nor would a limit see any before the last row has come.
+                let rows = match input.is_of_first_rows()
+                    || Limited::Distinct.by(&self.env.settings)?.is_some_and(|most| most.spare() > 0)
+                {
                     true => {
                         let keys: Vec<Expr> = keys.into_iter().map(|(_, e)| e).collect();
                         self.limit_by(input, &keys, Cut::first(1))

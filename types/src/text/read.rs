@@ -339,7 +339,7 @@ pub(super) fn moment_as_number(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions) -
     if matches!(ty, Type::DateTime(_)) { time_within(n, ty, o) } else { ticks_in_range(n) }
 }
 
-fn ticks_in_range(ticks: i128) -> Result<i128> {
+pub fn ticks_in_range(ticks: i128) -> Result<i128> {
     if i64::try_from(ticks).is_err() {
         return Err(Error::new(
             Code::DecimalOverflow,

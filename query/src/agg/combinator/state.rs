@@ -139,7 +139,9 @@ pub fn bytes(value: &[u8]) -> Result<Option<&[u8]>> {
         None => Ok(None),
         Some((&VERSION, state)) => Ok(Some(state)),
         Some((version, _)) => {
-            let text = format!("a state of an aggregate function has version {version}, this build reads {VERSION}");
+            let text = format!(
+                "a state of an aggregate function has version {version}, this build reads {VERSION}; states that ClickHouse or its clients have made cannot be read"
+            );
             Err(Error::new(Code::CorruptedData, text))
         }
     }

@@ -69,7 +69,7 @@ impl Binder<'_> {
             // What subqueries give are keys, as other values are.
             plan = self.join_subqueries(plan, s)?;
             if group.cube.is_none() {
-                for key in all_keys(&clauses.items, s) {
+                for key in all_keys(&clauses.items, s).into_iter().flat_map(super::group_by::keys_of) {
                     group.add(key, self);
                 }
             }

@@ -73,6 +73,11 @@ fn subsets(keys: &[usize], cube: bool) -> Result<Vec<Vec<usize>>> {
     Ok((0..1 << keys.len()).map(set).collect())
 }
 
+/// `(a, b)` is two keys.
+pub(super) fn keys_of(key: Expr) -> Vec<Expr> {
+    key.call("tuple").map(<[Expr]>::to_vec).unwrap_or_else(|| vec![key])
+}
+
 impl Binder<'_> {
     pub(super) fn group_by<'q>(&self, sel: &'q ast::Select, s: &mut Scope<'q>) -> Result<GroupBy> {
         let mut group = GroupBy { keyless_sets: sel.keyless_cube.is_some(), ..GroupBy::default() };
@@ -114,12 +119,8 @@ impl Binder<'_> {
     /// means depends on them.
     pub(super) fn sets_of_all(&self, items: &[Item], group: &mut GroupBy, s: &mut Scope<'_>) -> Result<bool> {
         let Some(cube) = group.cube.filter(|_| group.all) else { return Ok(false) };
-        for key in all_keys(items, s) {
-            // Of sets `(a, b)` is two keys.
-            let parts = key.call("tuple").map(<[Expr]>::to_vec);
-            for key in parts.unwrap_or_else(|| vec![key]) {
-                group.add(key, self);
-            }
+        for key in all_keys(items, s).into_iter().flat_map(keys_of) {
+            group.add(key, self);
         }
         if !group.keys.is_empty() {
             let keys: Vec<usize> = (0..group.keys.len()).collect();
@@ -152,11 +153,11 @@ impl Binder<'_> {
         Ok(out)
     }
 
-    /// `GROUP BY (a, b)` is `GROUP BY a, b`; `named`: also where an alias stands for the tuple.
+    /// `GROUP BY (a, b)` is `GROUP BY a, b`, also where an alias stands for the tuple. `of_sets`: they are those of ROLLUP, CUBE or GROUPING SETS.
     fn group_keys<'q>(
         &self,
         list: &'q [ast::Expr],
-        named: bool,
+        of_sets: bool,
         group: &mut GroupBy,
         sel: &'q ast::Select,
         s: &mut Scope<'q>,
@@ -180,19 +181,13 @@ impl Binder<'_> {
             match (&e.kind, e.alias.is_none()) {
                 // Of sets `()` is a key as any other constant.
                 (ast::ExprKind::Function(f), true)
-                    if f.name == "tuple" && f.parameters.is_none() && !(named && f.args.is_empty()) =>
+                    if f.name == "tuple" && f.parameters.is_none() && !(of_sets && f.args.is_empty()) =>
                 {
                     for part in &f.args {
                         out.push(self.expr(part, s)?);
                     }
                 }
-                _ => {
-                    let key = self.list_expr(e, s)?;
-                    match key.call("tuple").filter(|_| named) {
-                        Some(parts) => out.extend_from_slice(parts),
-                        None => out.push(key),
-                    }
-                }
+                _ => out.extend(keys_of(self.list_expr(e, s)?)),
             }
         }
         Ok(out)
