@@ -4,7 +4,7 @@ use super::FormatOptions;
 use super::checks::check_fields;
 use super::header::read_header;
 use super::read::{LineOf, RowParser, Rows, Step};
-use super::text_read::{cut_off, failed_at, is_zero_if_empty, trailing_lines};
+use super::text_read::{cut_off, failed_at, is_zero_if_empty, line, trailing_lines};
 use olly_types::text::{ColumnBuilder, Cursor, parse_text};
 use olly_types::{Code, Error, Result, Type};
 
@@ -118,7 +118,10 @@ pub(super) fn skip_first_rows(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<(
         while delimiter(c, o) {
             field(c, o)?;
         }
-        line_end(c, o)?;
+        // It need be no CSV.
+        if line_end(c, o).is_err() {
+            line(c);
+        }
     }
     Ok(())
 }

@@ -134,7 +134,7 @@ impl<'a> Binder<'a> {
                     is_unseen = is_final && !super::sample::reads_tables(f);
                     (from.first.is_final, from.first.sample) = (is_final && !is_unseen, self.sample.borrow().clone());
                     let name = |name: &str| ast::Expr::bare(ast::ExprKind::Identifier(vec![ast::Ident::new(name)]));
-                    if shards::is_remote(f) && self.behind_address(f)?.0 > 1 {
+                    if shards::is_remote(f) && self.shard.get().is_none() && self.behind_address(f)?.0 > 1 {
                         let facts = [shards::NUMBER, shards::COUNT].into_iter();
                         select.projection.extend(facts.filter(|c| schema.column_named(c).is_none()).map(name));
                     }

@@ -272,33 +272,20 @@ impl Scope<'_> {
     }
 }
 
-/// The columns that are there only once the groups are: of aggregates and windows, and the items of arrays of these.
-fn of_groups(s: &Scope<'_>) -> BTreeSet<ColId> {
-    let windows = s.windows.iter().map(|w| w.column.id);
-    let untold = s.grouped.as_ref().and_then(|grouped| grouped.untold);
-    let mut made: BTreeSet<ColId> = s.aggs.iter().map(|(id, _, _)| *id).chain(windows).chain(untold).collect();
-    // Each call of arrayJoin stands behind those that it reads.
-    for (id, _, array) in &s.pending {
-        if array.columns().iter().any(|c| made.contains(c)) {
-            made.insert(*id);
-        }
-    }
-    made
-}
-
-/// Notes that the calls of arrayJoin so far stand in keys, as far as they can.
-pub(super) fn join_for_keys(s: &mut Scope<'_>) {
-    let late = of_groups(s);
-    s.joined_for_groups.extend(s.pending.iter().map(|(id, ..)| *id).filter(|id| !late.contains(id)));
-}
-
 /// Keys of GROUP BY ALL: the largest expressions of the list without aggregates and window functions. Parts that only the binder
 /// has made do not count: of `CASE k WHEN 1 THEN count() END` the key is `k`, not `k = 1`.
 pub(super) fn all_keys<'q>(items: &[Item], s: &Scope<'q>) -> Vec<Expr> {
-    let made = of_groups(s);
-    // The other parts of arrays of them are keys.
-    let arrays: Vec<_> =
-        s.pending.iter().filter(|(id, ..)| made.contains(id)).map(|(id, _, array)| (*id, array)).collect();
+    let windows = s.windows.iter().map(|w| w.column.id);
+    let untold = s.grouped.as_ref().and_then(|grouped| grouped.untold);
+    let mut made: BTreeSet<ColId> = s.aggs.iter().map(|(id, _, _)| *id).chain(windows).chain(untold).collect();
+    // So are the items of arrays of them, whose other parts are keys. Each call of arrayJoin stands behind those that it reads.
+    let mut arrays = Vec::new();
+    for (id, _, array) in &s.pending {
+        if array.columns().iter().any(|c| made.contains(c)) {
+            made.insert(*id);
+            arrays.push((*id, array));
+        }
+    }
     let is_plain = |e: &Expr| !e.columns().iter().any(|c| made.contains(c)) && !e.reads_parameters(0);
     let is_written = |e: &Expr| {
         matches!(e.kind, ExprKind::Column(_)) || s.written.as_ref().is_some_and(|written| written.contains(&e.key()))

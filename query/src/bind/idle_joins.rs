@@ -128,7 +128,11 @@ impl Scope<'_> {
     fn forget(&mut self, mut gone: HashSet<ColId>, mut kept: Vec<ColId>, first: ColId) {
         kept.extend(self.attached.iter().flat_map(|subquery| subquery.reads()).flat_map(|(_, e)| e.columns()));
         let kept = self.made_for(kept);
-        gone.retain(|id| *id >= first && !kept.contains(id));
+        gone.retain(|id| !kept.contains(id));
+        // One that was asked for before stays, but not for the sake of this place.
+        self.joined_for_groups.retain(|id| !gone.contains(id));
+        self.joined_for_windows.retain(|id| !gone.contains(id));
+        gone.retain(|id| *id >= first);
         self.pending.retain(|(id, ..)| !gone.contains(id));
         self.joined.retain(|(id, ..)| !gone.contains(id));
         self.aggs.retain(|(id, ..)| !gone.contains(id));

@@ -222,6 +222,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "getSizeOfEnumType",
+        nulls: Nulls::Own,
         of_type_alone: true,
         syntax: "getSizeOfEnumType(e)",
         description: "Number of the Enum's members.",

@@ -435,6 +435,11 @@ impl Completer {
                 });
             }
         }
+        // Inside of arrays, tuples and maps only the NULL of a format is a default.
+        let is_of_format = self.by_table.is_some();
+        if !is_of_format && from.is_nullable() && !to.is_nullable() && matches!(from.base(), Type::Tuple(_)) {
+            return self.cast(env, &crate::expr::without_nulls(array, from)?, from.base(), def, mask);
+        }
         // Texts and days are times in the table's zone.
         let call = cast(Expr::column(0, from.clone()), &env.context.stored_type(to), &env.context)?;
         if call.ty.in_session_zone() != *to && !differs_by_zone(&call.ty, to) {
@@ -442,8 +447,7 @@ impl Completer {
             return Err(Error::new(Code::TypeMismatch, text));
         }
         let rows = array.len();
-        // Inside of arrays, tuples and maps only the NULL of a format is a default.
-        let nulls_are_defaults = self.null_as_default && (self.by_table.is_some() || from.is_nullable());
+        let nulls_are_defaults = self.null_as_default && (is_of_format || from.is_nullable());
         let mut context = env.context.for_inserted_values(nulls_are_defaults);
         // Texts are read in the context's zone, which is the session's for those of a format alone.
         if self.by_table.is_none() && to.is_or_holds(is_time) && !from.is_or_holds(is_time) {

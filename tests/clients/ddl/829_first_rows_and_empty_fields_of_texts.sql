@@ -24,3 +24,10 @@ SELECT * FROM format(JSONAsString, '{"a":1}\n[1,2]\n"x"');
 SELECT * FROM format(JSONAsString, '[{"a":NaN}, {"b":"}"}]');
 SELECT * FROM format(JSON, 'a Int32', '{"a":1}\n{"a":"x"}\n{"a":2}\n') SETTINGS input_format_allow_errors_num = 1;
 SELECT * FROM format(Regexp, 'a Int32', 'x\na=1\ny\na=2\nz') SETTINGS format_regexp = 'a=(\\d)', format_regexp_skip_unmatched = 1;
+SELECT * FROM format(JSONEachRow, 'a UInt8, b Array(Int8)', '{"a":true,"b":[false]}') SETTINGS input_format_json_read_bools_as_numbers = 0;
+SELECT * FROM format(CSV, 'a Int32, s String', 'a\rb\n1,x\n') SETTINGS input_format_csv_skip_first_lines = 1;
+-- Inside of a query's tuple NULL is no default.
+CREATE TABLE t (x Tuple(a UInt8, b UInt8)) ENGINE = Memory;
+INSERT INTO t SELECT CAST((1, NULL), 'Nullable(Tuple(a UInt8, b Nullable(UInt8)))');
+INSERT INTO t SELECT CAST(arrayJoin([(1, 2), NULL]), 'Nullable(Tuple(a UInt8, b UInt16))');
+SELECT * FROM t;

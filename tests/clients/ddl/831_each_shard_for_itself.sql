@@ -29,3 +29,4 @@ SELECT count() FROM v;
 SELECT count() FROM merge('^(rr|t)$');
 SELECT count() FROM rr AS x JOIN rr AS y USING a;
 SELECT count() FROM remote('127.0.0.{1,1}', numbers(2)) AS x RIGHT JOIN numbers(3) AS y USING number;
+SELECT count() FROM rr AS x RIGHT JOIN t USING a;

@@ -406,7 +406,7 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
         }
         t if t.is_number() || t.is_decimal() || t.is_wide() || matches!(t, Type::Interval(_)) => {
             let quoted = c.eat(b'"');
-            number(c, t, o.json_input.bools_as_numbers, out)?;
+            number(c, t, o.json_input.bools_as_numbers || matches!(t, Type::UInt8 | Type::Int8), out)?;
             if quoted { c.expect(b'"') } else { Ok(()) }
         }
         _ if c.peek() == Some(b'"') => {

@@ -339,6 +339,7 @@ pub(super) fn moment_as_number(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions) -
     if matches!(ty, Type::DateTime(_)) { time_within(n, ty, o) } else { ticks_in_range(n) }
 }
 
+/// The ticks of a DateTime64, or error 407 where 64 bits do not hold them.
 pub fn ticks_in_range(ticks: i128) -> Result<i128> {
     if i64::try_from(ticks).is_err() {
         return Err(Error::new(

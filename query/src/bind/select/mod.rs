@@ -133,13 +133,10 @@ impl Binder<'_> {
         s.forget_constant_columns();
         // Group keys before the list: aliases they use are bound without aggregates.
         let mut group = self.group_by(sel, &mut s)?;
-        super::grouping::join_for_keys(&mut s);
+        s.joined_for_groups.extend(s.pending.iter().map(|(id, ..)| *id));
         let mut items = self.list(sel, &replaced, &mut s)?;
         if self.sets_of_all(&items, &mut group, &mut s)? {
             items = self.list(sel, &replaced, &mut s)?;
-        }
-        if group.all {
-            super::grouping::join_for_keys(&mut s);
         }
         let having = sel.having.as_ref().map(|e| self.condition(e, &mut s)).transpose()?;
         if having.iter().flat_map(Expr::columns).any(|c| s.of_window(c)) {
