@@ -121,7 +121,7 @@ BODIES = {
     "LZ4 that is longer than it says": ("UInt64", "ArrowStream", lambda: declaring(8, zeros(90_000_000), "lz4"), {DAMAGED}),
     "zeros": ("UInt64", "ArrowStream", lambda: ipc(zeros(90_000_000)), {NO_MEMORY}),
     "views of one text": ("String", "ArrowStream", lambda: ipc(views(4000, 1_000_000)), {NO_MEMORY}),
-    "nulls for wide texts": ("Array(FixedString(100000))", "ArrowStream", lambda: ipc(one_row(pa.nulls(50_000))), {TOO_LARGE}),
+    "nulls for wide texts": ("Array(FixedString(100000))", "ArrowStream", lambda: ipc(one_row(pa.nulls(50_000))), {NO_MEMORY}),
     "short texts in long buffers": ("String", "ArrowStream", lambda: ipc(
         pa.Array.from_buffers(pa.string_view(), 1, [None, pa.py_buffer(struct.pack("<I4sII", 20, b"xxxx", 0, 0)), pa.py_buffer(b"x" * 30_000_000)]),
         times=40), {TAKEN}),
