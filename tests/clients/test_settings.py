@@ -153,7 +153,8 @@ OTHER = {
     "additional_result_filter": "0", "additional_table_filters": "{'t':'k > 5','u':'k > 5'}", "bool_false_representation": "no",
     "bool_true_representation": "yes", "force_data_skipping_indices": "i", "force_optimize_projection_name": "p", "ignore_data_skipping_indices": "i",
     "DateTimeInputFormat": "basic", "DateTimeOutputFormat": "iso", "IntervalOutputFormat": "kusto",
-    "DateTimeOverflowBehavior": "saturate", "GeoToH3ArgumentOrder": "lon_lat", "JoinStrictness": "ANY", "LightweightDeleteMode": "lightweight_update",
+    "DateTimeOverflowBehavior": "saturate", "GeoToH3ArgumentOrder": "lon_lat", "JoinAlgorithm": "grace_hash", "JoinStrictness": "ANY",
+    "LightweightDeleteMode": "lightweight_update",
     "output_format": "CSV", "OverflowMode": "break",
     "OverflowModeGroupBy": "any", "SetOperationMode": "DISTINCT", "Timezone": "Asia/Tokyo", "TotalsMode": "before_having",
 }
