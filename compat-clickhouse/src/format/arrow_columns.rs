@@ -21,21 +21,21 @@ const MAX_ROWS: usize = 1 << 27;
 /// The columns that are to be filled.
 pub(super) struct Wanted {
     columns: Vec<(String, Type)>,
-    /// `input_format_defaults_for_omitted_fields`
-    by_table: bool,
+    /// NULL stands for what the table has as the default.
+    null_is_default: bool,
     reading: Reading,
 }
 
 impl Wanted {
     pub fn new(columns: &[(String, Type)], options: &FormatOptions, rules: ColumnRules) -> Wanted {
         let reading = Reading {
-            null_as_default: options.text.null_as_default,
             times_in_range: options.text.times_in_range,
             saturates: options.days_saturate,
             session: options.text.zone,
             rules,
         };
-        Wanted { columns: columns.to_vec(), by_table: options.defaults_for_omitted_fields, reading }
+        let null_is_default = options.text.null_as_default && options.defaults_for_omitted_fields;
+        Wanted { columns: columns.to_vec(), null_is_default, reading }
     }
 
     /// Whether a column of the data may fill one of them, itself or by its fields.
@@ -54,7 +54,7 @@ impl Wanted {
     /// [`Wanted::block`], where a struct that is NULL stands for the default of its column: so in Arrow, not in Parquet.
     pub fn given(&self, batch: &RecordBatch, pinned: usize, room: BlockMemory<'_>) -> Result<Given> {
         let mut given = Given::from(self.read(batch, pinned, room, true)?);
-        for (name, ty) in self.columns.iter().filter(|_| self.reading.null_as_default && self.by_table) {
+        for (name, ty) in self.columns.iter().filter(|_| self.null_is_default) {
             let mut all = batch.schema_ref().fields().iter().zip(batch.columns());
             if let Type::Tuple(_) = ty
                 && let Some((_, array)) = all.find(|(field, _)| self.reading.rules.same(field.name(), name))

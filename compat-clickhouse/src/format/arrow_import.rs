@@ -49,7 +49,6 @@ fn to_copy(data: &ArrayData) -> usize {
 /// What settings say of the values that are imported.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Reading {
-    pub null_as_default: bool,
     /// Times that a column does not hold are errors.
     pub times_in_range: bool,
     /// Days that it does not hold become its first or last one.

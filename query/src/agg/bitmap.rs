@@ -27,6 +27,7 @@ const BASE: Aggregate = Aggregate { nulls: AggregateNulls::SkipPlain, grows: tru
 pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "groupBitmap",
+        dear_to_copy: true,
         nulls: AggregateNulls::SkipNullable,
         syntax: "groupBitmap(x)",
         description: "Number of distinct integers; its state is a set for bitmap functions.",

@@ -21,6 +21,7 @@ use std::hash::{BuildHasherDefault, Hasher};
 pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "uniq",
+        dear_to_copy: true,
         arity: (1, usize::MAX),
         nulls: AggregateNulls::SkipPlain,
         syntax: "uniq(x, …)",
@@ -34,6 +35,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "uniqExact",
+        dear_to_copy: true,
         arity: (1, usize::MAX),
         nulls: AggregateNulls::SkipPlain,
         syntax: "uniqExact(x, …)",

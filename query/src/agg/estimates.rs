@@ -22,6 +22,7 @@ const BASE: Aggregate = Aggregate {
     nulls: AggregateNulls::SkipPlain,
     grows: true,
     infer: |p, _| precision(p).map(|_| Type::UInt64),
+    dear_to_copy: true,
     ..AGGREGATE
 };
 

@@ -178,6 +178,8 @@ pub struct Aggregate {
     pub repeats: Repeats,
     /// Whether a group's state grows with its rows.
     pub grows: bool,
+    /// Whether a state gives its result much sooner than it is saved and merged.
+    pub dear_to_copy: bool,
     /// Whether the order of the rows is part of what it tells, so that folding must give them to it as they were inserted.
     pub sees_order: bool,
     /// Of one that takes the row with an extreme: how it finds that in a whole block.
@@ -218,6 +220,7 @@ pub const AGGREGATE: Aggregate = Aggregate {
     first_parameter: FirstParameter::Plain,
     repeats: Repeats::Count,
     grows: false,
+    dear_to_copy: false,
     sees_order: false,
     block_search: None,
     type_name: TypeName::Lost,

@@ -47,7 +47,12 @@ macro_rules! sampled {
 
 pub(super) use sampled;
 
-const TIMING: [Aggregate; 2] = sampled!(
+/// Their states have a count for each time.
+const fn of_timings([one, many]: [Aggregate; 2]) -> [Aggregate; 2] {
+    [Aggregate { dear_to_copy: true, ..one }, Aggregate { dear_to_copy: true, ..many }]
+}
+
+const TIMING: [Aggregate; 2] = of_timings(sampled!(
     "quantileTiming",
     "quantilesTiming",
     "medianTiming",
@@ -56,8 +61,8 @@ const TIMING: [Aggregate; 2] = sampled!(
     "Value at a level among page loading times: whole numbers, above 30000 taken as that, and of many the larger ones rounded.",
     timing_type,
     Grouped::<Timings>::boxed
-);
-const TIMING_WEIGHTED: [Aggregate; 2] = sampled!(
+));
+const TIMING_WEIGHTED: [Aggregate; 2] = of_timings(sampled!(
     "quantileTimingWeighted",
     "quantilesTimingWeighted",
     "medianTimingWeighted",
@@ -66,7 +71,7 @@ const TIMING_WEIGHTED: [Aggregate; 2] = sampled!(
     "quantileTiming, where each value counts as often as its weight says.",
     timing_type,
     Grouped::<Timings>::boxed
-);
+));
 const DETERMINISTIC: [Aggregate; 2] = sampled!(
     "quantileDeterministic",
     "quantilesDeterministic",
@@ -190,8 +195,7 @@ impl Timings {
             return sorted(&self.counts).into_iter().map(|(time, count)| (*time, *count)).collect();
         }
         let all = (0u64..).zip(self.dense.iter().copied());
-        let was_met = |time: &u64| !self.counts.is_empty() && self.counts.contains_key(time);
-        all.filter(|(time, count)| *count > 0 || was_met(time)).collect()
+        all.filter(|(time, count)| *count > 0 || self.counts.contains_key(time)).collect()
     }
 
     fn rounds(&self) -> bool {

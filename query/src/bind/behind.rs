@@ -124,7 +124,7 @@ impl<'a> Binder<'a> {
                 let named = readable(schema).filter(|c| is_read_by_name(schema, c));
                 let mut query = query_with_columns(schema, named)?;
                 // Of a view ClickHouse takes FINAL and SAMPLE, and does nothing; other functions are given them.
-                let (is_final, mut is_unseen) = (self.last.replace(false), false);
+                let (is_final, mut is_unseen, mut shard) = (self.last.replace(false), false, None);
                 if let (true, ast::Query::Select(select)) = (engine.is_function(), &mut query)
                     && let Some(from) = &mut select.from
                     && let ast::TableExprKind::Function(f) = &from.first.kind
@@ -134,7 +134,8 @@ impl<'a> Binder<'a> {
                     is_unseen = is_final && !super::sample::reads_tables(f);
                     (from.first.is_final, from.first.sample) = (is_final && !is_unseen, self.sample.borrow().clone());
                     let name = |name: &str| ast::Expr::bare(ast::ExprKind::Identifier(vec![ast::Ident::new(name)]));
-                    if shards::is_remote(f) && self.shard.get().is_none() && self.behind_address(f)?.0 > 1 {
+                    shard = self.shard.borrow().clone();
+                    if shards::is_remote(f) && shard.is_none() && self.behind_address(f)?.0 > 1 {
                         let facts = [shards::NUMBER, shards::COUNT].into_iter();
                         select.projection.extend(facts.filter(|c| schema.column_named(c).is_none()).map(name));
                     }
@@ -142,7 +143,7 @@ impl<'a> Binder<'a> {
                         select.projection.extend(ORIGIN.into_iter().filter(|c| has_origin_behind(schema, c)).map(name));
                     }
                 }
-                let mut bound = self.indirectly(|| self.query(&query, &Rc::default()))?;
+                let mut bound = self.for_shard(shard, || self.indirectly(|| self.query(&query, &Rc::default())))?;
                 self.last.set(is_unseen);
                 as_defined(&mut bound.columns, schema);
                 let (plan, source) = super::from::subquery_source(bound, None);

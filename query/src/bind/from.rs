@@ -103,7 +103,9 @@ impl<'a> Binder<'a> {
     pub(super) fn table_expr(&self, t: &ast::TableExpr, outer: &Rc<Outer<'_>>) -> Result<(Plan, Source)> {
         let around = self.last.replace(t.is_final);
         let sample = self.sample.replace(t.sample.clone());
+        let shard = self.shard.replace(self.next_shard.take());
         let bound = self.any_table(t, outer);
+        self.shard.replace(shard);
         self.sample.replace(sample);
         let unseen = self.last.replace(around);
         if !unseen || bound.is_err() {
@@ -180,6 +182,8 @@ impl<'a> Binder<'a> {
         if !s.outer.ctes.is_empty() || !s.outer.with.is_empty() {
             scalar_subqueries(f, &mut subqueries);
         }
+        // It is meant for this table, not for those of the subqueries in its arguments.
+        let shard = self.next_shard.take();
         for q in subqueries {
             values.insert(std::ptr::from_ref(q), self.scalar_subquery(q, &mut scope()));
         }
@@ -202,7 +206,7 @@ impl<'a> Binder<'a> {
             self.around.borrow_mut().extend(value.map(|value| (vec![name], value)));
         }
         let before = self.of_arguments.replace(values);
-        let bound = self.table_expr(t, &s.outer);
+        let bound = self.for_shard(shard, || self.table_expr(t, &s.outer));
         self.of_arguments.replace(before);
         self.around.borrow_mut().truncate(known);
         bound

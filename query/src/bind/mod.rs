@@ -190,8 +190,9 @@ pub struct Binder<'a> {
     defines_view: Cell<bool>,
     /// Whether nobody will run what is being bound: its sets may stay empty.
     is_idle: Cell<bool>,
-    /// The one shard to read of the table that is bound next, which takes it.
-    shard: Cell<Option<usize>>,
+    /// The one shard to read of the table that is being bound, and of that which is bound next.
+    shard: RefCell<Option<Rc<shards::OneShard>>>,
+    next_shard: RefCell<Option<Rc<shards::OneShard>>>,
     /// Tables read, for EXPLAIN ESTIMATE and the query log.
     pub scans: RefCell<Vec<Rc<RefCell<Scan>>>>,
 }
@@ -231,7 +232,8 @@ impl<'a> Binder<'a> {
             names_place: Cell::new(false),
             sample: RefCell::default(),
             reads_sets: false,
-            shard: Cell::new(None),
+            shard: RefCell::default(),
+            next_shard: RefCell::default(),
             loads: Cell::new(false),
             members: Cell::new(false),
             indirect: Cell::new(false),

@@ -15,6 +15,7 @@ use crate::typing::common_type;
 use olly_types::port::CatalogView;
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::{Code, Error, Result, Type, Value};
+use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -110,8 +111,25 @@ pub(super) fn is_remote(f: &ast::FunctionCall) -> bool {
     matches!(f.name.as_str(), "remote" | "cluster" | "clusterAllReplicas")
 }
 
+/// The shard of a query's first table that answers the query for itself. Shards that stand behind shards are counted through.
+pub(super) struct OneShard {
+    /// From 0.
+    wanted: usize,
+    /// How many there are, as far as the table has been bound.
+    among: Cell<usize>,
+}
+
+impl OneShard {
+    /// Its place among the `count` that stand behind each of those met so far.
+    fn place(&self, count: usize) -> usize {
+        let before = self.among.replace(self.among.get().saturating_mul(count));
+        self.wanted / before % count
+    }
+}
+
 impl Binder<'_> {
-    /// A query; with `distributed_group_by_no_merge` each shard of its table answers it for itself.
+    /// A query; with `distributed_group_by_no_merge` each shard of its first table answers it for itself. Those of its other tables,
+    /// and of views, are read as one table.
     pub(super) fn by_shards<'q>(
         &self,
         select: &'q ast::Select,
@@ -119,50 +137,33 @@ impl Binder<'_> {
         with: &[&'q ast::Select],
     ) -> Result<Bound> {
         let apart = self.settings().u64_or("distributed_group_by_no_merge", 0)?;
-        // One that is asked for already: this is the query of a table `AS remote(…)`.
-        if apart == 0 || self.shard.get().is_some() {
+        // Where one is asked for already, this is the query of a table `AS remote(…)`.
+        if apart == 0 || select.from.is_none() || self.next_shard.borrow().is_some() {
             return self.select(select, outer, with);
         }
-        let shards = self.shards_of_first(select, outer, with)?;
-        if shards < 2 {
-            return self.select(select, outer, with);
+        let answer = |wanted: usize| {
+            let shard = Rc::new(OneShard { wanted, among: Cell::new(1) });
+            self.work.add(self.env, super::QUERY_NODES)?;
+            let bound = self.for_shard(Some(Rc::clone(&shard)), || self.select(select, outer, with));
+            bound.map(|bound| (bound, shard.among.get()))
+        };
+        let (first, shards) = answer(0)?;
+        if shards == 1 {
+            return Ok(first);
         }
         if apart > 1 {
             return Err(Error::unsupported("distributed_group_by_no_merge = 2 of several shards"));
         }
-        let answer = |shard: usize| {
-            self.shard.set(Some(shard));
-            let bound = self.select(select, outer, with);
-            self.shard.set(None);
-            bound
-        };
-        self.union_of((0..shards).map(answer).collect::<Result<_>>()?, false)
+        let others = (1..shards).map(|shard| answer(shard).map(|(bound, _)| bound));
+        self.union_of([Ok(first)].into_iter().chain(others).collect::<Result<_>>()?, false)
     }
 
-    /// On how many shards the first table of a query is. Those of its other tables, and of views, are read as one table.
-    fn shards_of_first(&self, select: &ast::Select, outer: &Outer<'_>, with: &[&ast::Select]) -> Result<usize> {
-        let name = match select.from.as_ref().map(|from| &from.first.kind) {
-            Some(ast::TableExprKind::Function(f)) if is_remote(f) => return Ok(self.behind_address(f)?.0),
-            Some(ast::TableExprKind::Table(name)) => name,
-            _ => return Ok(1),
-        };
-        let own = &name.name.value;
-        let is_it = |item: &ast::WithItem| matches!(item, ast::WithItem::Cte { name, .. } if name.value == *own);
-        let is_cte = outer.ctes.contains_key(own) || with.iter().chain([&select]).flat_map(|s| &s.with).any(is_it);
-        let database = match &name.database {
-            Some(database) => database.value.as_str(),
-            None if is_cte || self.env.session.temporary(own).is_some() => return Ok(1),
-            None if self.env.external.iter().any(|(name, _)| name == own) => return Ok(1),
-            None => self.database_of(&self.env.database, own),
-        };
-        match self.table_to_read(database, own) {
-            Some(table) if table.engine == Engine::Distributed => Ok(of_table(&table)),
-            Some(table) if table.engine == Engine::Proxy => match super::behind::query_of(&table)? {
-                ast::Query::Select(select) => self.shards_of_first(&select, &Outer::default(), &[]),
-                _ => Ok(1),
-            },
-            _ => Ok(1),
-        }
+    /// Binds a query of whose first table only that shard is read.
+    pub(super) fn for_shard<T>(&self, shard: Option<Rc<OneShard>>, bind: impl FnOnce() -> T) -> T {
+        self.next_shard.replace(shard);
+        let bound = bind();
+        self.next_shard.take();
+        bound
     }
 
     /// One table on so many shards, which `table` binds for each, as the rows of all; or of the one that [`Binder::by_shards`] asks for.
@@ -178,7 +179,8 @@ impl Binder<'_> {
             return Err(Error::unsupported("optimize_skip_unused_shards of several shards"));
         }
         let facts = |shard: usize| [(NUMBER, shard as u64 + 1), (COUNT, count as u64)];
-        if let Some(shard) = self.shard.take().or((count == 1).then_some(0)) {
+        let asked = self.shard.borrow().as_ref().map(|shard| shard.place(count));
+        if let Some(shard) = asked.or((count == 1).then_some(0)) {
             let (plan, mut source) = table()?;
             for (name, value) in facts(shard) {
                 let target = Target::Alias(format!("toUInt32({value})").into());
@@ -379,6 +381,10 @@ impl Binder<'_> {
         places.retain(|name| tables.iter().map(|t| &**t).chain(of).all(|t| t.column_named(name).is_none()));
         let mut untold: Vec<&str> = Vec::new();
         let before = self.scans.borrow().len();
+        if tables.len() > 1 {
+            // The shards of several tables give one answer.
+            self.shard.take();
+        }
         for table in &tables {
             // FINAL and SAMPLE are each table's.
             self.last.set(last);

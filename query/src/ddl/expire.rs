@@ -4,7 +4,7 @@
 
 use super::changes::Changes;
 use super::keys::is_drawn_anew;
-use super::mutate::{Meant, changeable, rewrite_settled, settled, snapshot_of_step};
+use super::mutate::{Meant, all_meant, changeable, rewrite_settled, settled, snapshot_of_step};
 use super::older_rows::{is_young, is_young_time};
 use super::optimize::{fold, stays};
 use super::readers::is_among;
@@ -73,17 +73,17 @@ pub(super) fn behind_updates(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, comm
     if waits || env.shared.proposer.are_stopped(table.id, Merges::OfTtl) {
         return;
     }
-    let mut assigned = Vec::new();
-    for command in commands {
-        if let AlterCommand::Update { assignments, .. } = command {
-            assigned.extend(assignments.iter().filter_map(|(name, _)| table.column_named(&name.value)));
-        }
-    }
     let read: Vec<String> = ttl::all(table).into_iter().flat_map(ttl::names).collect();
-    let made = made_of(table, assigned.iter().map(|c| c.id));
-    if assigned.into_iter().chain(made).any(|c| is_among(&table.columns, &read, c))
-        && let Err(error) = expire(env, table, &Meant::default(), Occasion::Merge)
-    {
+    let behind = |command: &&AlterCommand| {
+        let AlterCommand::Update { assignments, partition, .. } = command else { return Ok(()) };
+        let assigned = || assignments.iter().filter_map(|(name, _)| table.column_named(&name.value));
+        let made = made_of(table, assigned().map(|c| c.id));
+        if !assigned().chain(made).any(|c| is_among(&table.columns, &read, c)) {
+            return Ok(());
+        }
+        all_meant(env, table, partition)?.iter().try_for_each(|meant| expire(env, table, meant, Occasion::Merge))
+    };
+    if let Err(error) = commands.iter().try_for_each(behind) {
         tracing::warn!(%error, table = %table.table_ref(), "rows that an UPDATE has made expire stay until a TTL merge");
     }
 }

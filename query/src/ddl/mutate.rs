@@ -88,6 +88,24 @@ pub(super) fn meant(env: &Arc<QueryEnv>, table: &TableSchema, named: &Option<ast
     })
 }
 
+/// The same of a command that may name a list of them. One that is named twice is meant once.
+pub(super) fn all_meant(
+    env: &Arc<QueryEnv>,
+    table: &TableSchema,
+    named: &Option<ast::Partition>,
+) -> Result<Vec<Meant>> {
+    let Some(ast::Partition::Several(list)) = named else { return Ok(vec![meant(env, table, named)?]) };
+    let (mut all, mut seen) = (Vec::new(), Vec::new());
+    for one in list {
+        let (own, name) = (meant(env, table, &Some(one.clone()))?, which(env, table, one)?);
+        if !seen.contains(&name) {
+            seen.push(name);
+            all.push(own);
+        }
+    }
+    Ok(all)
+}
+
 /// `ALTER TABLE … DELETE`, `UPDATE`: one after the other. `shown`: as `system.mutations` has them.
 pub(super) fn commands(
     env: &Arc<QueryEnv>,
@@ -192,19 +210,7 @@ impl<'a> Step<'a> {
             RewriteParts { partition } => (partition, Action::StoreAll),
             _ => return Err(Error::new(Code::LogicalError, "a command that changes no rows")),
         };
-        let Some(ast::Partition::Several(all)) = partition else {
-            return Ok(vec![Step { meant: meant(env, table, partition)?, action }]);
-        };
-        let (mut steps, mut seen) = (Vec::new(), Vec::new());
-        for one in all {
-            let (own, name) = (meant(env, table, &Some(one.clone()))?, which(env, table, one)?);
-            // One that is named twice is changed once.
-            if !seen.contains(&name) {
-                seen.push(name);
-                steps.push(Step { meant: own, action: action.clone() });
-            }
-        }
-        Ok(steps)
+        Ok(all_meant(env, table, partition)?.into_iter().map(|meant| Step { meant, action: action.clone() }).collect())
     }
 
     /// Of a later command: fails where its expressions have no meaning, or would see what the earlier ones have done to other rows.

@@ -69,8 +69,9 @@ impl Staged {
         while at < all {
             let piece = |from: usize, to: usize| arrays.iter().map(move |a| a.slice(at + from, to - from));
             let bytes = |from, to| piece(from, to).map(|a| used_bytes(&a)).sum();
-            let rows =
-                if bytes(0, all - at) <= SENT_BYTES { all - at } else { fitting_rows(all - at, SENT_BYTES, bytes) };
+            // Most fit at once. What is left of others is not measured again and again.
+            let fits = at == 0 && bytes(0, all) <= SENT_BYTES;
+            let rows = if fits { all } else { fitting_rows(all - at, SENT_BYTES, bytes) };
             self.add_piece(group, rows, piece(0, rows).collect())?;
             at += rows;
         }

@@ -103,10 +103,15 @@ pub struct SizeLimit {
 }
 
 impl SizeLimit {
-    /// 1 where a step ends as soon as it has reached its size, 0 where only once it has passed it.
-    pub fn spare(&self) -> u64 {
+    /// Whether a step ends as soon as it has reached its size, and not only once it has passed it.
+    pub fn ends_when_reached(&self) -> bool {
         let is_kept = matches!(self.of, Limited::Sort | Limited::Distinct | Limited::Join | Limited::Set);
-        u64::from(self.overflow != Overflow::Throw && (is_kept || self.of == Limited::Answer))
+        self.overflow != Overflow::Throw && (is_kept || self.of == Limited::Answer)
+    }
+
+    /// The least size at which a step ends under a limit of `most`.
+    pub fn end_of(&self, most: u64) -> u64 {
+        if self.ends_when_reached() { most } else { most.saturating_add(1) }
     }
 
     /// Whether a step that has so many rows and bytes goes on.
@@ -115,9 +120,9 @@ impl SizeLimit {
     /// Under [`Overflow::Throw`] 191 for what is kept in a hash table, else 396.
     pub fn admits(&self, rows: u64, bytes: u64) -> Result<bool> {
         let ends = self.overflow != Overflow::Throw;
-        let spare = self.spare();
         let sizes = [("rows", self.rows, rows), ("bytes", self.bytes, bytes)];
-        let Some((what, most, current)) = sizes.into_iter().find(|(_, most, now)| *most > 0 && *now > most - spare)
+        let Some((what, most, current)) =
+            sizes.into_iter().find(|(_, most, now)| *most > 0 && *now >= self.end_of(*most))
         else {
             return Ok(true);
         };

@@ -39,8 +39,7 @@ impl RowOperator for Most {
             let counted = batch.and_then(|mut batch| {
                 if limit.overflow == Overflow::Break && limit.rows > 0 {
                     // Whole blocks, until they are too many.
-                    let blocks =
-                        limit.rows.saturating_add(1 - limit.spare()).saturating_sub(*rows).div_ceil(limit.block);
+                    let blocks = limit.end_of(limit.rows).saturating_sub(*rows).div_ceil(limit.block);
                     let left = blocks.saturating_mul(limit.block);
                     batch = batch.slice(0, batch.num_rows().min(left as usize));
                 }

@@ -116,8 +116,9 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
         .with_round_robin_repartition(false)
         .with_information_schema(false)
         .with_create_default_catalog_and_schema(false);
-    // Several partitions would take sorted rows in turns, and lose the order of the block that a materialized view is to keep.
-    if order == Order::Alone || env.inserted.is_some() && crate::insert::needs_one_thread(plan) {
+    // Several partitions would take sorted rows in turns, and share those of a DISTINCT by their hashes, where a materialized view is
+    // to keep the order of its block.
+    if order == Order::Alone || env.inserted.is_some() && plan.any(|own| matches!(own, Plan::Distinct { .. })) {
         config = config.with_target_partitions(1);
     }
     if super::small::is_small(env, plan) {

@@ -19,11 +19,6 @@ pub(super) fn keep(env: &QueryEnv, plan: &mut Plan, id: ColId) -> Result<()> {
     Ok(())
 }
 
-/// Whether only one thread keeps that order: several would share the rows of a DISTINCT by their hashes.
-pub(crate) fn needs_one_thread(plan: &Plan) -> bool {
-    matches!(plan, Plan::Distinct { .. }) || plan.inputs().into_iter().any(needs_one_thread)
-}
-
 fn sort_behind_joins(plan: &mut Plan, place: &Col) {
     if matches!(plan, Plan::Join { .. }) {
         let exprs = plan.columns().iter().map(as_it_is).collect();

@@ -24,7 +24,6 @@ mod views;
 mod write;
 
 pub(crate) use arrival::{OFFSET_BITS, arrive_after, arriving};
-pub(crate) use block_order::needs_one_thread;
 pub use complete::Completer;
 pub(crate) use input::INPUT;
 pub use made::partitions_of;

@@ -244,7 +244,7 @@ impl<'a> Lower<'a> {
                 // Groups are dealt out to partitions, and would lose the order of the rows.
                 // Nor would a limit see any before the last row has come.
                 let rows = match input.is_of_first_rows()
-                    || Limited::Distinct.by(&self.env.settings)?.is_some_and(|most| most.spare() > 0)
+                    || Limited::Distinct.by(&self.env.settings)?.is_some_and(|most| most.ends_when_reached())
                 {
                     true => {
                         let keys: Vec<Expr> = keys.into_iter().map(|(_, e)| e).collect();

@@ -32,6 +32,11 @@ impl Plan {
         }
     }
 
+    /// Whether this operator, or one below it, is such a one.
+    pub fn any(&self, is: fn(&Plan) -> bool) -> bool {
+        is(self) || self.inputs().into_iter().any(|input| input.any(is))
+    }
+
     /// Whether an expression of this operator, or of one below it, is such a one.
     pub fn any_expr(&self, is: &mut dyn FnMut(&Expr) -> bool) -> bool {
         let own = match self {

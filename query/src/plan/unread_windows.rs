@@ -11,14 +11,10 @@ use std::collections::BTreeSet;
 impl Plan {
     /// Of a plan of which all columns are read.
     pub fn drop_unread_windows(&mut self) {
-        if has_window(self) {
+        if self.any(|plan| matches!(plan, Plan::Window { .. })) {
             drop_unread(self, None);
         }
     }
-}
-
-fn has_window(plan: &Plan) -> bool {
-    matches!(plan, Plan::Window { .. }) || plan.inputs().into_iter().any(has_window)
 }
 
 /// `read`: by the operators above. None: any column may be.

@@ -30,3 +30,14 @@ SELECT count() FROM merge('^(rr|t)$');
 SELECT count() FROM rr AS x JOIN rr AS y USING a;
 SELECT count() FROM remote('127.0.0.{1,1}', numbers(2)) AS x RIGHT JOIN numbers(3) AS y USING number;
 SELECT count() FROM rr AS x RIGHT JOIN t USING a;
+-- Also behind other tables, unless these are several.
+CREATE TABLE m (a UInt8) ENGINE = Merge(currentDatabase(), '^rr$');
+SELECT count() FROM m;
+SELECT count() FROM merge('^rr$');
+SELECT count() FROM remote('127.0.0.1', currentDatabase(), rr);
+SELECT count() FROM remote('127.0.0.{1,1}', currentDatabase(), rr);
+SELECT count() FROM remote('127.0.0.{1,1}', remote('127.0.0.{1,1,1}', numbers(3)));
+SELECT count() FROM remote('127.0.0.{1,1}', view(SELECT * FROM remote('127.0.0.{1,1}', numbers(3))));
+WITH '127.0.0.{1,1}' AS h SELECT count() FROM remote(h, numbers(3));
+WITH assumeNotNull((SELECT count() FROM numbers(3))) AS n SELECT count() FROM remote('127.0.0.{1,1}', numbers(n));
+SELECT count(), (SELECT 1), 1 IN (SELECT 2) FROM rr;

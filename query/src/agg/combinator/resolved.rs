@@ -37,10 +37,7 @@ impl Resolved {
     }
     /// Whether its state gives a result much sooner than it is saved and merged.
     pub fn is_dear_to_copy(&self) -> bool {
-        let name = self.function.base().name;
-        let counts_values = (name.starts_with("uniq") || name == "groupBitmap") && self.result.base().is_integer();
-        counts_values
-            || name.contains("Timing") && !self.result.is_or_holds(|t| matches!(t, Type::AggregateFunction(_)))
+        self.function.base().dear_to_copy && !self.result.is_or_holds(|t| matches!(t, Type::AggregateFunction(_)))
     }
     /// Whether a state that is merged into an empty one may give other digits than itself.
     pub fn is_rounded_by_merges(&self) -> bool {
