@@ -5,13 +5,14 @@
 
 use std::fs;
 use std::io::ErrorKind;
-use std::os::unix::fs::{FileExt, OpenOptionsExt};
+use std::os::unix::fs::{DirBuilderExt, FileExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use rustix::fs::{AtFlags, FlockOperation, OFlags, StatxFlags};
+use rustix::io::Errno;
 
 use crate::disk::{DirEntry, Disk, DiskError, File, LockGuard, Open, Result, components};
 
@@ -33,11 +34,13 @@ pub fn total_space(folder: &Path) -> Option<u64> {
 }
 
 impl RealDisk {
-    /// Opens `root`, creating it and its parents when missing, each durable in the one above.
+    /// Opens `root`, creating it and its parents when missing, each durable in the one above. A new `root` is closed to all but its
+    /// owner and group.
     pub fn open(root: &Path) -> Result<RealDisk> {
         let error = |e| DiskError::from_io("create_dir", &root.display().to_string(), &e);
         let missing = root.ancestors().take_while(|folder| !folder.as_os_str().is_empty() && !folder.exists()).count();
-        fs::create_dir_all(root).map_err(error)?;
+        root.parent().map_or(Ok(()), fs::create_dir_all).map_err(error)?;
+        fs::DirBuilder::new().recursive(true).mode(0o750).create(root).map_err(error)?;
         // Also those that were there: an earlier run may have ended between the two steps.
         for (level, above) in root.ancestors().skip(1).enumerate() {
             // One that may be written and not read cannot be synced. An error counts only where something was made:
@@ -58,6 +61,23 @@ impl RealDisk {
             full.push(part);
         }
         Ok(full)
+    }
+
+    /// Locks the file that `open` gives, and the root too: a lock file that somebody has removed as stale would be made anew, and
+    /// let a second writer in.
+    fn locked(&self, path: &str, open: &fs::OpenOptions, how: FlockOperation) -> Result<Box<dyn LockGuard>> {
+        let held = || DiskError::Locked { path: path.to_string() };
+        // Not all file systems lock folders (NFS), and one may be entered without being read.
+        let root = fs::File::open(&self.root).ok();
+        if root.as_ref().is_some_and(|root| rustix::fs::flock(root, how) == Err(Errno::WOULDBLOCK)) {
+            return Err(held());
+        }
+        let file = open.open(self.path("lock", path)?).map_err(|e| DiskError::from_io("lock", path, &e))?;
+        match rustix::fs::flock(&file, how) {
+            Ok(()) => Ok(Box::new(RealLock { _file: file, _root: root })),
+            Err(Errno::WOULDBLOCK) => Err(held()),
+            Err(e) => Err(DiskError::from_io("lock", path, &e.into())),
+        }
     }
 }
 
@@ -149,20 +169,12 @@ impl Disk for RealDisk {
     }
 
     fn lock(&self, path: &str) -> Result<Box<dyn LockGuard>> {
-        let full = self.path("lock", path)?;
-        let file = fs::OpenOptions::new()
-            .read(true)
-            .write(true)
-            .create(true)
-            .truncate(false)
-            .open(full)
-            .map_err(|e| DiskError::from_io("lock", path, &e))?;
-        flock(file, FlockOperation::NonBlockingLockExclusive, path)
+        let open = options(Open { write: true, create: true, ..Open::READ });
+        self.locked(path, &open, FlockOperation::NonBlockingLockExclusive)
     }
 
     fn lock_to_read(&self, path: &str) -> Result<Box<dyn LockGuard>> {
-        let file = fs::File::open(self.path("lock", path)?).map_err(|e| DiskError::from_io("lock", path, &e))?;
-        flock(file, FlockOperation::NonBlockingLockShared, path)
+        self.locked(path, &options(Open::READ), FlockOperation::NonBlockingLockShared)
     }
 
     fn free_space(&self) -> Result<u64> {
@@ -172,17 +184,10 @@ impl Disk for RealDisk {
     }
 }
 
-fn flock(file: fs::File, how: FlockOperation, path: &str) -> Result<Box<dyn LockGuard>> {
-    match rustix::fs::flock(&file, how) {
-        Ok(()) => Ok(Box::new(RealLock { _file: file })),
-        Err(rustix::io::Errno::WOULDBLOCK) => Err(DiskError::Locked { path: path.to_string() }),
-        Err(e) => Err(DiskError::from_io("lock", path, &e.into())),
-    }
-}
-
-/// Keeps the descriptor, and with it the lock.
+/// Keeps the descriptors, and with them the lock.
 struct RealLock {
     _file: fs::File,
+    _root: Option<fs::File>,
 }
 
 impl LockGuard for RealLock {}

@@ -449,7 +449,7 @@ fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
         return Some(noted);
     }
     if present.ttl_text != wanted.ttl_text {
-        tracing::info!(table = &*present.name, from = %present.ttl_text, to = %wanted.ttl_text, "the configured retention has changed");
+        tracing::warn!(table = &*present.name, from = %present.ttl_text, to = %wanted.ttl_text, "the configured retention has changed");
     }
     Some(TableSchema {
         ttl: Some(ttl),

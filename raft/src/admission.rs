@@ -49,6 +49,8 @@ pub(crate) struct Gate {
     closing: AtomicBool,
     /// Set by the driver: too little disk is free, or a part could not be written for lack of space.
     full: AtomicBool,
+    /// Set by the driver: the disk has refused a part, whatever is said to be free. It may have no inodes left.
+    starved: AtomicBool,
     /// Bytes free when the driver looked last.
     free: AtomicU64,
     /// Merge debt in percent of what slows writes; set by the driver.
@@ -68,6 +70,7 @@ impl Gate {
             reserved_disk_bytes: options.reserved_disk_bytes,
             closing: AtomicBool::new(false),
             full: AtomicBool::new(false),
+            starved: AtomicBool::new(false),
             free: AtomicU64::new(u64::MAX),
             debt_percent: AtomicU64::new(0),
             refused: Refused::default(),
@@ -92,6 +95,11 @@ impl Gate {
             }
         }
         Ok(())
+    }
+
+    /// Says whether a job waits because the disk has refused its part.
+    pub(crate) fn set_starved(&self, starved: bool) {
+        self.starved.store(starved, Ordering::Release);
     }
 
     /// Whether less was free than is kept in reserve, when the disk was last looked at.
@@ -146,7 +154,8 @@ impl Gate {
     /// Whether the log takes commands that do not give space back.
     pub(crate) fn has_space(&self) -> Result<()> {
         self.open()?;
-        if self.is_short() || self.wal.admission() == WalAdmission::Full {
+        let cannot_flush = self.starved.load(Ordering::Acquire) && self.memtables_full();
+        if self.is_short() || cannot_flush || self.wal.admission() == WalAdmission::Full {
             let (free, kept) = (self.free_bytes(), self.reserved_disk_bytes);
             // Above the reserve a part or a segment of the log did not fit, and is tried again: the figures would explain nothing.
             let why = match free < kept {

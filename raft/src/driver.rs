@@ -93,6 +93,7 @@ impl Engine {
             table = table.max(figures.table_debt);
             starved |= figures.disk_full;
         }
+        self.gate.set_starved(starved);
         self.gate.look_at_disk(starved)?;
         self.wal.save_space(self.gate.is_short());
         self.gate.set_debt(partition, table);

@@ -283,6 +283,17 @@ impl Config {
         Ok(())
     }
 
+    /// Who names users may believe that a password is needed now.
+    pub fn warn_of_open_default(&self) {
+        let users = &self.auth.users;
+        if !users.is_empty() && users.iter().all(|user| user.name != "default") {
+            tracing::warn!(
+                "`default` gets in without a password from this machine, and so does whoever a proxy on it lets through: \
+                 configure a user of that name"
+            );
+        }
+    }
+
     /// DESIGN D21: an address that others reach needs a credential.
     fn refuse_open_doors(&self) -> Result<()> {
         for (name, address) in self.doors() {
@@ -307,12 +318,12 @@ fn read_file(path: &Path) -> Result<File> {
     let text = std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;
     toml::from_str(&text).map_err(|e| {
         let message = e.message().to_string();
-        let hint = message
-            .split('`')
-            .nth(1)
-            .and_then(nearest)
-            .filter(|_| message.starts_with("unknown"))
-            .map_or(String::new(), |k| format!("; did you mean `{k}`?"));
+        let key = message.split('`').nth(1).filter(|_| message.starts_with("unknown"));
+        let hint = match key.zip(key.and_then(nearest)) {
+            Some((key, known)) if key != known => format!("; did you mean `{known}`?"),
+            Some(_) => "; a user's keys stand below its [[users]], all others above the first".to_string(),
+            None => String::new(),
+        };
         anyhow!("{}: {}{hint}", path.display(), e.to_string().trim_end())
     })
 }
@@ -370,7 +381,8 @@ fn size(text: &str) -> Result<u64> {
         "t" => 1u64 << 40,
         _ => bail!("'{text}' is no size such as 512MiB or 8GiB"),
     };
-    let n: u64 = digits.trim().parse().map_err(|_| anyhow!("'{text}' is no size such as 512MiB or 8GiB"))?;
+    let n: u64 =
+        digits.trim().parse().map_err(|_| anyhow!("'{text}' is no size such as 512MiB or 8GiB (a whole number)"))?;
     n.checked_mul(factor).ok_or_else(|| anyhow!("'{text}' is too large"))
 }
 
@@ -391,8 +403,32 @@ fn seconds(text: &str) -> Result<i64> {
     seconds.ok_or_else(|| anyhow!("'{text}' must be more than 0 and less than 200 years"))
 }
 
+/// Warns of what the environment says in vain.
+///
+/// # Errors
+/// For a misspelt retention: the default would take its place, and with it rows for good.
+pub fn check_variables() -> Result<()> {
+    const SEE: &str = "which is no variable of OllyStack (see `ollystack server --help`)";
+    for name in unknown_variables(std::env::vars_os()) {
+        let key = name.trim_start_matches("OLLYSTACK_").to_ascii_lowercase().replace('_', "-");
+        if nearest(&key).unwrap_or(&key).starts_with("retention") {
+            bail!(
+                "the environment has {name}, {SEE}; without the retention that it means, rows older than 30 days would go"
+            );
+        }
+        tracing::warn!("the environment has {name}, {SEE}");
+    }
+    let is_other = |zone: &String| !zone.is_empty() && !["UTC", "GMT"].iter().any(|own| zone.ends_with(own));
+    if let Some(zone) = std::env::var("TZ").ok().filter(is_other) {
+        tracing::warn!(
+            "TZ is {zone}, but the server's zone is always UTC: give columns a zone, or set session_timezone"
+        );
+    }
+    Ok(())
+}
+
 /// Variables called OLLYSTACK_… that nobody reads: most likely misspelt. Kubernetes sets some for a service called ollystack.
-pub fn unknown_variables(variables: impl Iterator<Item = (OsString, OsString)>) -> Vec<String> {
+fn unknown_variables(variables: impl Iterator<Item = (OsString, OsString)>) -> Vec<String> {
     let command = ServerArgs::augment_args(clap::Command::new("server"));
     let known = |name: &str| command.get_arguments().any(|a| a.get_env().is_some_and(|e| e == name));
     let others = ["OLLYSTACK_LOG", "OLLYSTACK_PASSWORD"];

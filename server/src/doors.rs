@@ -146,7 +146,7 @@ pub fn folder(data: &Path) -> Result<Env> {
     match env.disk.lock("LOCK") {
         Ok(_free) => Ok(env),
         Err(DiskError::Locked { .. }) => bail!(
-            "--data {shown}: another ollystack runs on this folder (LOCK is held); stop it, or give this one a folder of its own"
+            "--data {shown}: another ollystack runs on this folder (LOCK is held, and is never stale); stop it, or give this one a folder of its own"
         ),
         Err(e) => Err(anyhow!("{e}")).with_context(|| {
             format!("--data {shown}: the folder cannot be written; give it to this user (chown), or choose another")

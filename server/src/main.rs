@@ -22,6 +22,7 @@ use clap::{Parser, Subcommand};
 use config::{Config, ServerArgs};
 use std::path::PathBuf;
 use std::process::ExitCode;
+use tokio::signal::unix::{SignalKind, signal};
 use tracing_subscriber::filter::{EnvFilter, LevelFilter};
 
 /// OllyStack: logs, metrics and traces in one store, queried with ClickHouse SQL.
@@ -113,9 +114,14 @@ fn log() {
     // A word that is no level would be taken for the one module that may speak: even errors would go untold.
     let has_levels =
         |text: &&str| text.split(',').all(|part| part.contains('=') || part.parse::<LevelFilter>().is_ok());
-    let filter = given.as_deref().filter(has_levels).and_then(|text| EnvFilter::try_new(text).ok());
+    // openraft warns of each election, also of a lone voter's.
+    let usual = |level: LevelFilter| EnvFilter::new(format!("{level},openraft=warn,openraft::core::raft_core=error"));
+    let filter = given.as_deref().filter(has_levels).and_then(|text| match text.parse() {
+        Ok(level @ (LevelFilter::WARN | LevelFilter::INFO)) => Some(usual(level)),
+        _ => EnvFilter::try_new(text).ok(),
+    });
     let unknown = given.filter(|_| filter.is_none());
-    let filter = filter.unwrap_or_else(|| EnvFilter::new("info,openraft=warn,openraft::core::raft_core=error"));
+    let filter = filter.unwrap_or_else(|| usual(LevelFilter::INFO));
     let ansi = std::io::IsTerminal::is_terminal(&std::io::stderr());
     // A line that cannot be written (a full disk, a pipe without a reader) is lost: to report that on standard error would panic.
     let lines = tracing_subscriber::fmt().log_internal_errors(false);
@@ -127,18 +133,22 @@ fn log() {
 
 async fn server(args: ServerArgs) -> Result<ExitCode> {
     log();
-    let config = match Config::read(&args) {
+    let config = match config::check_variables().and_then(|()| Config::read(&args)) {
         Ok(config) => config,
         Err(e) => {
             eprintln!("ollystack: {e:#}");
             return Ok(ExitCode::from(WRONG_COMMAND));
         }
     };
-    for name in config::unknown_variables(std::env::vars_os()) {
-        tracing::warn!("the environment has {name}, which is no variable of OllyStack (see `ollystack server --help`)");
-    }
-    let mut terminate = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate())?;
-    let mut interrupt = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::interrupt())?;
+    config.warn_of_open_default();
+    let mut terminate = signal(SignalKind::terminate())?;
+    let mut interrupt = signal(SignalKind::interrupt())?;
+    let mut hangup = signal(SignalKind::hangup())?;
+    tokio::spawn(async move {
+        while hangup.recv().await.is_some() {
+            tracing::warn!("SIGHUP does nothing: a changed configuration is in force after a restart");
+        }
+    });
     // Not dropped at a signal: that would wait for the node's jobs, and hear no second one.
     let mut starting = std::pin::pin!(run::start(&config, true));
     let running = tokio::select! {
@@ -199,7 +209,7 @@ async fn demonstrate(args: demo::DemoArgs) -> Result<ExitCode> {
             Ok(demo::Table::from_tsv(&String::from_utf8_lossy(&answer)))
         }
     };
-    let mut terminate = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate())?;
+    let (mut terminate, mut hangup) = (signal(SignalKind::terminate())?, signal(SignalKind::hangup())?);
     let result = tokio::select! {
         result = demo::run(&args, &endpoints, started, ask) => result,
         error = running.poisoned() => {
@@ -207,6 +217,8 @@ async fn demonstrate(args: demo::DemoArgs) -> Result<ExitCode> {
             std::process::exit(IO_ERROR.into());
         }
         _ = terminate.recv() => Ok(()),
+        // Its terminal has gone.
+        _ = hangup.recv() => Ok(()),
         _ = tokio::signal::ctrl_c() => Ok(()),
     };
     running.shutdown().await;

@@ -1,11 +1,14 @@
 """What the binary says to those who ask for help, or ask for what is not there."""
 import os
+import shutil
+import signal
 import socket
 import subprocess
 
 import pytest
 
-from lib.server import binary
+from lib.server import QueryError, binary
+from lib.wait import until
 
 OFF = [part for name in ("clickhouse-native", "clickhouse-http", "otlp-grpc", "otlp-http", "console") for part in (f"--{name}", "off")]
 
@@ -59,6 +62,7 @@ def test_mistakes_are_named(arguments, wanted, tmp_path):
 @pytest.mark.parametrize("text,wanted", [
     ('clickhouse-htp = "off"', "did you mean `clickhouse-http`?"), ("memory = 5", "memory"), ('memory = "5 apples"', "'5 apples' is no size"), ("[[users]]\nname = 'a'", "password-sha256"),
     ("[[users]]\nname = 'a'\npassword-sha256 = 'xyz'", "sha256"), ("[[users]]\nname = 'a'\npasword-sha256 = 'x'", "did you mean `password-sha256`?"), ("data = ", "c.toml"), ("[server]\nx = 1", "server"),
+    ("[[users]]\nretention-logs = '1d'", "above the first"),
 ])
 def test_mistakes_in_the_file_are_named(text, wanted, tmp_path):
     config = tmp_path / "c.toml"
@@ -172,3 +176,37 @@ def test_a_retention_beyond_2106_keeps_its_rows(own):
     server.query("INSERT INTO otel_logs (Timestamp) VALUES (now())")
     server.query("OPTIMIZE TABLE otel_logs FINAL")
     assert server.query("SELECT count() FROM otel_logs") == "1\n"
+
+
+@pytest.mark.parametrize("name", ["OLLYSTACK_RETENTION_LOG", "OLLYSTACK_RETENTION", "OLLYSTACK_RETENSION_TRACES"])
+def test_a_misspelt_retention_is_refused(name, tmp_path):
+    assert name in refused("server", "--data", tmp_path / "d", *OFF, env={name: "365d"})
+
+
+def test_what_would_mislead_is_warned_of(own):
+    server = own("--user", f"admin:{'0' * 64}", env={"TZ": "Europe/Berlin", "OLLYSTACK_MEMRY": "1GiB", "OLLYSTACK_LOG": "warn"}).start()
+    log = "".join(server.log)
+    assert all(text in log for text in ("always UTC", "OLLYSTACK_MEMRY", "without a password")) and "openraft" not in log, log
+
+
+def test_a_new_folder_is_closed_to_others_and_held_without_its_lock_file(own):
+    server = own().start()
+    assert server.data.stat().st_mode & 0o007 == 0
+    (server.data / "LOCK").unlink()
+    assert "another ollystack runs" in refused("server", "--data", server.data, *OFF)
+    assert "a server is running" in refused("check", server.data)
+
+
+def test_sighup_ends_nothing(own):
+    server = own().start()
+    server.process.send_signal(signal.SIGHUP)
+    until(lambda: "SIGHUP" in "".join(server.log), 10, "a word of the signal")
+    assert server.query("SELECT 1") == "1\n" and server.stop() == 0
+
+
+def test_a_spill_that_finds_no_folder_says_so(own):
+    server = own().start()
+    shutil.rmtree(server.data / "tmp")
+    with pytest.raises(QueryError) as raised:
+        server.query("SELECT number FROM numbers(1000000) ORDER BY -number FORMAT Null", max_bytes_before_external_sort=100000)
+    assert raised.value.code == 76 and "tmp/" in raised.value.body, raised.value.body

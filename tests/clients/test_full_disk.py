@@ -258,3 +258,34 @@ def test_a_log_without_room_for_a_segment_says_so_once(own, tmp_path):
     until(lambda: told("the log has its spare segments again"), what="the end of it in the log")
     assert told("no log segment can be prepared: the disk is full") == 1
     until(server.ready, what="readiness after space returned")
+
+
+def test_a_disk_that_refuses_parts_while_it_has_bytes_free_is_full(own, disk):
+    """So is one without inodes, or a volume of their own for the parts."""
+    pid, folder = disk
+    server = started_on(own, disk)
+    server.query("CREATE TABLE t (n UInt64, s String) ORDER BY n")
+    inodes = os.statvfs(f"/proc/{pid}/root{folder}")
+
+    def allow(count):
+        subprocess.run([*server.prefix, "mount", "-t", "tmpfs", "-o", f"remount,nr_inodes={count}", "none", str(folder)], check=True)
+
+    allow(inodes.f_files - inodes.f_ffree)
+    stored = 0
+
+    def is_refused_for_the_disk():
+        nonlocal stored
+        try:
+            server.query("INSERT INTO t SELECT number, repeat('x', 500) FROM numbers(2000)")
+        except QueryError as error:
+            # Until a flush has tried, flushes are only behind.
+            assert error.code in (241, 243), error.body
+            return error.code == 243
+        stored += 2000
+        return False
+
+    until(is_refused_for_the_disk, 120, "a refusal that names the disk")
+    assert not server.ready()
+    allow(inodes.f_files)
+    until(server.ready, 30, "room for parts")
+    assert server.query("SELECT count() FROM t") == f"{stored}\n"

@@ -248,7 +248,12 @@ fn table_row(
         })),
         s(&t.partition_key_text),
         s(&t.sort_key_text),
-        s(if t.primary_key_text.is_empty() { &t.sort_key_text } else { &t.primary_key_text }),
+        // `PRIMARY KEY ()` has a clause and no text.
+        s(if t.primary_key_text.is_empty() && t.primary_key_clause.is_empty() {
+            &t.sort_key_text
+        } else {
+            &t.primary_key_text
+        }),
         s(&t.sampling_key_text),
         list(kinds.into_iter().map(s).collect()),
         s(if merge_tree { "default" } else { "" }),

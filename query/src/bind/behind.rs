@@ -104,13 +104,13 @@ impl<'a> Binder<'a> {
     fn own_rows_of(&self, schema: &Arc<TableSchema>, alias: Option<String>) -> Result<(Plan, Source)> {
         let name = Some((Arc::clone(&schema.database), Arc::clone(&schema.name)));
         match (schema.engine, &schema.view) {
-            (Engine::Dictionary, _) => {
+            (Engine::Dictionary, _) if !self.only_checks() => {
                 let rows = self.dictionary_rows(schema, &crate::ddl::dictionary::definition(schema)?)?;
                 let columns = schema.columns.iter().zip(1..).filter_map(|(c, i)| Some((c.id, rows.column(i)?)));
                 let rows = TableRows { schema: Arc::clone(schema), columns: columns.collect(), rows: rows.len() };
                 self.memory_source(&rows, alias, name)
             }
-            (Engine::Null, _) => {
+            (Engine::Null | Engine::Dictionary, _) => {
                 let empty = |c: &ColumnDef| (c.id, arrow::array::new_empty_array(&c.ty.carrier()));
                 let columns = schema.stored_columns().map(empty).collect();
                 self.memory_source(&TableRows { schema: Arc::clone(schema), columns, rows: 0 }, alias, name)

@@ -12,7 +12,7 @@ use super::join::{Way, made};
 use super::marks::unmarked;
 use super::{Binder, Outer, Scope, SourceColumn, Target};
 use crate::bind::Clause;
-use crate::expr::{Expr, ExprKind};
+use crate::expr::{Expr, ExprKind, may_fail};
 use crate::plan::{Bound, Col, ColId, Nulls, Plan};
 use crate::sql::ast;
 use olly_types::error::tried;
@@ -144,8 +144,7 @@ impl Binder<'_> {
                 around.clear();
             }
         }
-        let further: BTreeSet<ColId> = self.around.borrow().iter().flat_map(|(_, e)| e.columns()).collect();
-        if around.is_empty() && !further.is_empty() && !reads(&bound.plan, &further).is_empty() {
+        if around.is_empty() && self.reads_around(&bound.plan) {
             return Err(refused("that reads columns of a query further out"));
         }
         let (always_one, mut nullable) = (always_one(&bound.plan), BTreeSet::new());
@@ -263,9 +262,17 @@ impl Binder<'_> {
         Ok(())
     }
 
-    /// The rows with what their subqueries have for them.
-    pub(super) fn join_subqueries(&self, mut plan: Plan, s: &mut Scope<'_>) -> Result<Plan> {
-        for subquery in std::mem::take(&mut s.attached) {
+    /// The rows with what their subqueries have for them. `condition`: that of a WHERE or PREWHERE which they are a part of; without
+    /// one all clauses are bound.
+    pub(super) fn join_subqueries(&self, mut plan: Plan, condition: Option<&Expr>, s: &mut Scope<'_>) -> Result<Plan> {
+        let attached = std::mem::take(&mut s.attached);
+        let is_no_join = |own: &Attached| self.lift(own.plan.clone(), &own.around, own.found.is_some()).is_err();
+        let mut asking = None;
+        if attached.iter().any(is_no_join) {
+            self.make_repeatable(&mut plan, condition.is_none())?;
+            asking = Some(self.left_by(plan.clone(), condition)?);
+        }
+        for subquery in attached {
             let mut reads = subquery.reads();
             let known: BTreeSet<ColId> = plan.columns().iter().map(|c| c.id).collect();
             if !reads.iter().flat_map(|(_, e)| e.columns()).all(|id| known.contains(&id)) {
@@ -294,11 +301,25 @@ impl Binder<'_> {
                     }
                     self.joined(way, plan, own, Vec::new(), conditions, &nulls)?
                 }
-                Err(e) if e.code == Code::NotImplemented => self.by_values(plan, own, reads, found, &nulls)?,
+                Err(e) if e.code == Code::NotImplemented => {
+                    self.by_values(with_asking(plan, asking.as_ref(), &reads), own, reads, found, &nulls)?
+                }
                 Err(e) => return Err(e),
             };
         }
         Ok(plan)
+    }
+
+    /// The rows that a condition leaves as far as it asks no subquery.
+    fn left_by(&self, rows: Plan, condition: Option<&Expr>) -> Result<Plan> {
+        let Some(condition) = condition.map(unmarked) else { return Ok(rows) };
+        let is_known = |e: &&Expr| has_all(&rows, e) && e.deterministic() && !e.depends_on_order() && !may_fail(e);
+        let terms: Vec<Expr> = condition.operands("and").into_iter().filter(is_known).cloned().collect();
+        if terms.is_empty() {
+            return Ok(rows);
+        }
+        let predicate = self.connective("and", terms)?;
+        super::select::filter(self.partnered(rows, &predicate)?, predicate, "WHERE")
     }
 
     /// The same behind an aggregation: `reads` has what each subquery reads of the groups.
@@ -307,8 +328,13 @@ impl Binder<'_> {
         mut plan: Plan,
         subqueries: Vec<(Attached, Vec<(ColId, Expr)>)>,
     ) -> Result<Plan> {
+        if subqueries.is_empty() {
+            return Ok(plan);
+        }
+        self.make_repeatable(&mut plan, true)?;
+        let groups = plan.clone();
         for (Attached { plan: own, found, nulls, .. }, reads) in subqueries {
-            plan = self.by_values(plan, own, reads, found, &nulls)?;
+            plan = self.by_values(with_asking(plan, Some(&groups), &reads), own, reads, found, &nulls)?;
         }
         Ok(plan)
     }
@@ -415,6 +441,19 @@ impl Binder<'_> {
         let args = vec![key(a)?, key(b)?];
         Ok(Expr { kind: ExprKind::Call { function, args }, ty: condition.ty })
     }
+}
+
+/// Whether a plan has all columns that an expression reads.
+fn has_all(plan: &Plan, e: &Expr) -> bool {
+    let columns = plan.columns();
+    e.columns().iter().all(|id| columns.iter().any(|c| c.id == *id))
+}
+
+/// Rows for [`Binder::by_values`], and those that ask: as they were `before` any subquery was joined, if they have what this one reads.
+/// Else each subquery would double the plan.
+fn with_asking(plan: Plan, before: Option<&Plan>, reads: &[(ColId, Expr)]) -> (Plan, Plan) {
+    let asking = before.filter(|rows| reads.iter().all(|(_, e)| has_all(rows, e))).unwrap_or(&plan).clone();
+    (plan, asking)
 }
 
 /// Whether a condition compares the column itself, and so holds for no NULL in it.

@@ -62,9 +62,10 @@ pub(super) fn reads(plan: &Plan, around: &BTreeSet<ColId>) -> Vec<(ColId, Expr)>
 
 impl Binder<'_> {
     /// The rows with the first row that a subquery has for them. `reads`: the columns that it names, each with what it is in these rows.
+    /// `asking`: the same rows once more, or those of them whose answer matters.
     pub(super) fn by_values(
         &self,
-        plan: Plan,
+        (plan, asking): (Plan, Plan),
         subquery: Plan,
         reads: Vec<(ColId, Expr)>,
         found: Option<Col>,
@@ -73,7 +74,7 @@ impl Binder<'_> {
         let columns: Vec<(ColId, Col)> =
             reads.iter().map(|(named, e)| (*named, Col { id: self.fresh(), ty: e.ty.clone() })).collect();
         let exprs = columns.iter().zip(&reads).map(|((_, c), (_, e))| (c.clone(), e.clone())).collect();
-        let rows = Plan::Distinct { input: Plan::Project { input: plan.clone().into(), exprs }.into() };
+        let rows = Plan::Distinct { input: Plan::Project { input: asking.into(), exprs }.into() };
         let exists = found.is_some();
         let subquery = if exists { without_order(subquery) } else { subquery };
         let domain = Domain { rows, columns, exists: exists && !is_filtered(&subquery) };

@@ -1,29 +1,22 @@
-//! Dictionaries: their rows, and the calls that look into them (`dictGet` and its like).
+//! The calls that look into dictionaries: `dictGet` and its like.
 
+use super::dictionary_rows::key_type;
 use super::{Binder, Scope, Source, Target, call_named, cast, coerce, elements};
-use crate::ddl::dictionary::{definition, layout_of, lifetime, open_end};
-use crate::engine::dictionaries::{Lifetime, Loaded};
-use crate::engine::{Session, Used};
-use crate::expr::networks::Network;
-use crate::expr::{Expr, ExprKind, KeyedRows, eval, metered};
-use crate::func::{Column, EvalContext, filler};
-use crate::plan::cut::{Count, Cut};
-use crate::plan::{Bound, Col, Output, Plan};
+use crate::ddl::dictionary::{definition, layout_of, lifetime};
+use crate::engine::dictionaries::Lifetime;
+use crate::expr::{Expr, ExprKind, KeyedRows, eval};
+use crate::func::{Column, EvalContext};
+use crate::plan::Plan;
 use crate::sql::ast;
-use arrow::array::{ArrayRef, AsArray, UInt32Array};
-use olly_types::schema::{ColumnDef, Engine, TableSchema};
-use olly_types::value::{array_of, value_at};
+use olly_types::schema::{Engine, TableSchema};
+use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
-use std::collections::HashSet;
-use std::rc::Rc;
 use std::sync::Arc;
-use std::time::Duration;
 
 /// A dictionary to look into.
 pub(super) struct Dictionary {
     pub schema: Arc<TableSchema>,
     pub made_by: ast::CreateDictionary,
-    pub rows: Arc<KeyedRows>,
 }
 
 /// What a call gives for a key that is not there.
@@ -52,17 +45,17 @@ fn getter(name: &str) -> Option<(Otherwise, Option<&str>)> {
 }
 
 /// Whether its keys are networks, and what is looked for are addresses.
-fn is_of_networks(made_by: &ast::CreateDictionary) -> bool {
+pub(super) fn is_of_networks(made_by: &ast::CreateDictionary) -> bool {
     made_by.layout.as_ref().is_some_and(|l| l.name == "IP_TRIE")
 }
 
 /// Whether it keeps no rows of its own: as a table it is its source, with all rows of a key.
-fn is_direct(made_by: &ast::CreateDictionary) -> bool {
+pub(super) fn is_direct(made_by: &ast::CreateDictionary) -> bool {
     layout_of(made_by).ends_with("DIRECT")
 }
 
 /// A Nullable part of a complex key, in which NULL is a value, as two that are not: whether it is NULL, and what it is otherwise.
-fn null_apart(part: Expr, ty: &Type, context: &EvalContext) -> Result<(Expr, Expr)> {
+pub(super) fn null_apart(part: Expr, ty: &Type, context: &EvalContext) -> Result<(Expr, Expr)> {
     let part = cast(part, &Type::nullable(ty.clone()), context)?;
     let is_null = call_named("isNull", vec![part.clone()], context)?;
     let value = call_named("ifNull", vec![part, Expr::literal(Value::default_of(ty), ty.clone())], context)?;
@@ -108,20 +101,7 @@ fn address(e: Expr, context: &EvalContext) -> Result<Expr> {
     }
 }
 
-/// The networks that texts name, each once, and the rows that have them first.
-fn distinct_networks(texts: &ArrayRef) -> Result<(UInt32Array, Vec<Network>)> {
-    let (mut places, mut found, mut seen) = (Vec::new(), Vec::new(), HashSet::new());
-    for (row, text) in texts.as_binary_view().iter().enumerate() {
-        let network = Network::parse(&String::from_utf8_lossy(text.unwrap_or_default()))?;
-        if seen.insert(network) {
-            places.push(row as u32);
-            found.push(network);
-        }
-    }
-    Ok((places.into(), found))
-}
-
-fn bad(text: impl Into<String>) -> Error {
+pub(super) fn bad(text: impl Into<String>) -> Error {
     Error::new(Code::BadArguments, text)
 }
 
@@ -153,8 +133,9 @@ impl Binder<'_> {
         };
         let default = if matches!(getter, Some((Otherwise::Argument, _))) { given.pop() } else { None };
         let keys = self.dictionary_keys(&dictionary, f, given)?;
+        let rows = self.rows_for(&dictionary, &keys)?;
         let Some((otherwise, wanted)) = getter else {
-            return typed(self.looked_up(&dictionary.rows, 0, Type::UInt8, keys)?);
+            return typed(self.looked_up(&rows, 0, Type::UInt8, keys)?);
         };
         let several = attributes.len() > 1;
         let mut defaults = match default {
@@ -175,7 +156,7 @@ impl Binder<'_> {
             }
             // A call with a value for missing keys asks whether they are there: they count then.
             let counts = otherwise == Otherwise::Default;
-            let value = self.look_up(&dictionary.rows, at + 1, ty.clone(), keys.clone(), counts)?;
+            let value = self.look_up(&rows, at + 1, ty.clone(), keys.clone(), counts)?;
             let other = match otherwise {
                 Otherwise::Default => None,
                 Otherwise::Argument => match defaults.next() {
@@ -187,7 +168,7 @@ impl Binder<'_> {
             let value = match other {
                 None => value,
                 Some(other) => {
-                    let found = self.looked_up(&dictionary.rows, 0, Type::UInt8, keys.clone())?;
+                    let found = self.looked_up(&rows, 0, Type::UInt8, keys.clone())?;
                     // The value of NULL is NULL, not the default.
                     let yes = Expr::literal(Value::UInt(1), Type::UInt8);
                     let found = call_named("ifNull", vec![found, yes], &self.env.context)?;
@@ -241,8 +222,7 @@ impl Binder<'_> {
         let schema = found.ok_or_else(|| bad(format!("Dictionary (`{text}`) not found")))?;
         self.env.counters.uses(database, name);
         let made_by = definition(&schema)?;
-        let rows = self.dictionary_rows(&schema, &made_by)?;
-        Ok(Dictionary { schema, made_by, rows })
+        Ok(Dictionary { schema, made_by })
     }
 
     /// The database and the name of what `dictGet` or `joinGet` looks into.
@@ -264,7 +244,7 @@ impl Binder<'_> {
             let text = format!("Function {} takes {wanted} argument(s) as the key of this dictionary", f.name);
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
         }
-        let (context, mut keys) = (&self.env.context, Vec::with_capacity(dictionary.rows.keys.len() + 1));
+        let (context, mut keys) = (&self.env.context, Vec::new());
         let mut bound = args.into_iter();
         let key = bound.next().ok_or_else(|| bad("no key"))?;
         let n = dictionary.made_by.primary_key.len();
@@ -286,10 +266,10 @@ impl Binder<'_> {
             true => parts.into_iter().map(|part| address(part, context)).collect::<Result<Vec<_>>>()?,
             false => parts,
         };
-        let mut types = dictionary.rows.keys.iter();
         for (part, name) in parts.into_iter().zip(&dictionary.made_by.primary_key) {
-            let takes_null = complex && dictionary.schema.column_named(&name.value).is_some_and(|c| c.ty.is_nullable());
-            let ty = types.nth(usize::from(takes_null)).ok_or_else(|| bad("no key"))?;
+            let column = dictionary.schema.column_named(&name.value);
+            let column = column.ok_or_else(|| bad(format!("Unknown key attribute '{}'", name.value)))?;
+            let (takes_null, ty) = (complex && column.ty.is_nullable(), &key_type(&dictionary.made_by, column));
             // Names of services and their like are not spread out: there are few to look for.
             let is_coded = !takes_null && *ty == Type::String && part.ty == Type::low_cardinality(Type::String);
             let part = if is_coded { part } else { as_key(part, ty, context)? };
@@ -349,69 +329,6 @@ impl Binder<'_> {
             .try_fold(found, |found, is_null| call_named("if", vec![is_null, null.clone(), found], context))
     }
 
-    /// A dictionary's rows as this query sees them; the same at every use.
-    pub(super) fn dictionary_rows(
-        &self,
-        schema: &TableSchema,
-        made_by: &ast::CreateDictionary,
-    ) -> Result<Arc<KeyedRows>> {
-        if let Some(rows) = self.dictionaries.borrow().get(&schema.id) {
-            return Ok(Arc::clone(rows));
-        }
-        self.env.counters.used.note(Used::Dictionary, &format!("{}.{}", schema.database, schema.name));
-        let rows = self.latest_rows(schema, made_by)?;
-        self.dictionaries.borrow_mut().insert(schema.id, Arc::clone(&rows));
-        Ok(rows)
-    }
-
-    /// A dictionary's rows as they were loaded, or are loaded now.
-    fn latest_rows(&self, schema: &TableSchema, made_by: &ast::CreateDictionary) -> Result<Arc<KeyedRows>> {
-        let shared = &self.env.shared;
-        let slot = shared.dictionaries.slot(&*shared.catalog, self.env.session.tenant.tenant, schema.id);
-        let uptime = self.env.context.uptime;
-        if let Some(rows) = slot.get(lifetime(made_by), uptime) {
-            return Ok(rows);
-        }
-        // As in ClickHouse the old rows serve while new ones are loaded: else all queries of a dashboard would load them at once.
-        let turn = slot.turn();
-        let serves = turn.is_none() && lifetime(made_by) != Lifetime::Query;
-        if let Some(old) = slot.get(Lifetime::Ever, uptime).filter(|_| serves) {
-            return Ok(old);
-        }
-        // ClickHouse takes any name there.
-        let known: Vec<_> =
-            made_by.settings.iter().filter(|own| crate::settings::find(&own.name).is_some()).cloned().collect();
-        // All who read it later get these rows: nothing of this query may have a part in them, nor the temporary tables and
-        // the database of its session.
-        let mut env = self.env.of_server_with(&known)?;
-        env.session = Arc::new(Session::new(self.env.session.tenant.clone(), &schema.database));
-        (env.database, env.context.database) = (Arc::clone(&schema.database), Arc::clone(&schema.database));
-        let env = Arc::new(env);
-        let began = env.shared.clock.uptime();
-        let loaded = crate::engine::execute::with_binder(&env, |loader| {
-            loader.depth.set(self.depth.get());
-            loader.loads.set(true);
-            loader.load_dictionary(schema, made_by)
-        });
-        let rows = match loaded.inspect_err(|e| slot.fail(e)) {
-            Ok(rows) => rows,
-            // As in ClickHouse the rows outlive their LIFETIME while the source fails; not where it is this query that does.
-            Err(e) if lifetime(made_by) != Lifetime::Query && e.code != Code::MemoryLimitExceeded => {
-                self.env.cancel.check()?;
-                return slot.get(Lifetime::Ever, uptime).ok_or(e);
-            }
-            Err(e) => return Err(e),
-        };
-        // Counts begin anew with a load, but not with one of those that each query makes.
-        let rows = Arc::new(match slot.get(Lifetime::Ever, uptime) {
-            Some(before) if lifetime(made_by) == Lifetime::Query => rows.counted_with(&before),
-            _ => rows,
-        });
-        let took = Duration::from_nanos((env.shared.clock.uptime() - began).max(0) as u64);
-        slot.put(Loaded { rows: Arc::clone(&rows), at: self.env.context.now, uptime, took });
-        Ok(rows)
-    }
-
     /// Notes the key of a join's right table that is a DIRECT dictionary.
     pub(super) fn note_direct(&self, source: &Source) -> Result<()> {
         let table = source.name.as_ref().and_then(|(database, name)| self.env.shared.catalog.table(database, name));
@@ -435,143 +352,5 @@ impl Binder<'_> {
             ExprKind::Column(id) if self.direct.borrow().contains(&id) => super::join_on::last_of_keys(plan, on),
             _ => plan,
         }
-    }
-
-    fn load_dictionary(&self, schema: &TableSchema, made_by: &ast::CreateDictionary) -> Result<KeyedRows> {
-        let internal = |e: arrow::error::ArrowError| Error::new(Code::LogicalError, format!("a dictionary: {e}"));
-        let context = &self.env.context;
-        // `limit`, `offset` and `additional_result_filter` among its own SETTINGS are about these rows.
-        self.settings.replace(Rc::new(self.env.settings.clone()));
-        let mut bound = self.result_filtered(self.query(&super::query_of(schema)?, &Rc::default())?)?;
-        // By their names where the query has all of these, else by their places.
-        let named = schema.columns.iter().map(|c| bound.columns.iter().find(|given| *given.name == *c.name).cloned());
-        if let Some(named) = named.collect() {
-            bound.columns = named;
-        } else if let Some((least, _)) = &made_by.range
-            && schema.columns.first().is_some_and(|c| *c.name == *least.value)
-            && let Some(first) = bound.columns.get_mut(..made_by.primary_key.len() + 2)
-        {
-            // A source gives the key before the range, also where the dictionary shows it behind.
-            first.rotate_right(2);
-        }
-        if bound.columns.len() != schema.columns.len() {
-            let (given, wanted) = (bound.columns.len(), schema.columns.len());
-            let text = format!("The source of dictionary {} gives {given} columns, not {wanted}", schema.table_ref());
-            return Err(Error::new(Code::TupleSizeMismatch, text));
-        }
-        let layout = layout_of(made_by);
-        let simple = !layout.starts_with("COMPLEX_KEY");
-        let in_networks = is_of_networks(made_by);
-        let (mut exprs, mut columns, mut keys) = (Vec::new(), Vec::new(), Vec::new());
-        let mut show = |e: Expr| {
-            let col = Col { id: self.fresh(), ty: e.ty.clone() };
-            columns.push(Output { id: col.id, name: String::new(), ty: col.ty.clone() });
-            exprs.push((col, e));
-        };
-        let own = |c: &Output, ty: &Type| cast(c.expr(), ty, context);
-        for key in &made_by.primary_key {
-            let found = schema.columns.iter().zip(&bound.columns).find(|(c, _)| *c.name == *key.value);
-            let (column, given) = found.ok_or_else(|| bad(format!("Unknown key attribute '{}'", key.value)))?;
-            if in_networks && column.ty != Type::String {
-                let text = format!("Key attribute of ip_trie dictionary must be of type String, got {}", column.ty);
-                return Err(bad(text));
-            }
-            let ty = if simple && !in_networks { Type::UInt64 } else { column.ty.base().clone() };
-            if !simple && column.ty.is_nullable() {
-                let (is_null, value) = null_apart(given.expr(), &ty, context)?;
-                show(is_null);
-                keys.push(Type::UInt8);
-                show(value);
-            } else {
-                show(own(given, &ty)?);
-            }
-            keys.push(ty);
-        }
-        // In dictionaries of earlier builds the ends of ranges are as Nullable as they are declared.
-        let open = |c: &ColumnDef, a: &ast::DictionaryAttribute| {
-            open_end(made_by, &c.name, &Type::parse(&a.data_type.text).ok()?).filter(|_| !c.ty.is_nullable())
-        };
-        for ((c, a), given) in schema.columns.iter().zip(&made_by.attributes).zip(&bound.columns) {
-            show(match open(c, a) {
-                Some(end) => {
-                    let args = vec![own(given, &Type::nullable(c.ty.clone()))?, Expr::literal(end, c.ty.clone())];
-                    cast(call_named("ifNull", args, context)?, &c.ty, context)?
-                }
-                None => own(given, &c.ty)?,
-            });
-        }
-        let by = exprs.iter().take(keys.len()).map(|(col, _)| col.expr()).collect();
-        let mut plan = Plan::Project { input: bound.plan.into(), exprs };
-        if made_by.range.is_none() && !in_networks && !is_direct(made_by) {
-            // Of rows with one key hash tables keep the first.
-            let fetch =
-                if layout.contains("HASHED") || layout.contains("ARRAY") { Count::First(1) } else { Count::Last(1) };
-            plan =
-                Plan::LimitBy { input: plan.into(), keys: by, cut: Cut { skip: Count::First(0), fetch: Some(fetch) } };
-        }
-        let block = self.run_source(Bound { plan, columns, totals: None })?;
-        let mut arrays: Vec<_> = block.columns.into_iter().map(|(_, _, array)| array).collect();
-        let mut values = arrays.split_off(keys.len());
-        let (mut count, mut networks) = (block.rows, Vec::new());
-        if let Some(texts) = arrays.first().filter(|_| in_networks) {
-            let (places, found) = distinct_networks(texts)?;
-            for array in &mut values {
-                *array = metered::take(array, &places).map_err(internal)?;
-            }
-            let short = found.iter().all(|n| n.is_ipv4());
-            let texts: Vec<Value> = found.iter().map(|n| Value::bytes(n.text(short))).collect();
-            let is_key = |c: &&ColumnDef| made_by.primary_key.iter().any(|k| *k.value == *c.name);
-            if let Some((_, column)) = schema.columns.iter().zip(&mut values).find(|(c, _)| is_key(c)) {
-                *column = array_of(&texts, &Type::String)?;
-            }
-            let addresses: Vec<Value> = found.iter().map(|n| Value::bytes(n.address())).collect();
-            (arrays, keys) = (vec![array_of(&addresses, &Type::Ipv6)?], vec![Type::Ipv6]);
-            (count, networks) = (found.len(), found);
-        }
-        let ranges = match &made_by.range {
-            Some((least, most)) => {
-                let end = |name: &ast::Ident, open: i128| -> Result<Vec<i128>> {
-                    let found = schema.columns.iter().zip(&values).find(|(c, _)| *c.name == *name.value);
-                    let (c, array) = found.ok_or_else(|| bad(format!("Unknown range attribute '{}'", name.value)))?;
-                    let ty = c.ty.base();
-                    if !(ty.is_integer() || ty.is_temporal() || ty.is_enum()) {
-                        return Err(Error::unsupported(format!("a dictionary's RANGE of type {ty}")));
-                    }
-                    let value = |i| Ok(value_at(array, i, &c.ty)?.as_i128().unwrap_or(open));
-                    (0..block.rows).map(value).collect()
-                };
-                Some(end(least, i128::MIN)?.into_iter().zip(end(most, i128::MAX)?).collect())
-            }
-            None => None,
-        };
-        // Whether a key is there, and behind the rows what a key has that is not.
-        let mut found = vec![Value::UInt(1); count];
-        found.push(Value::UInt(0));
-        let mut columns = vec![array_of(&found, &Type::UInt8)?];
-        for ((c, a), array) in schema.columns.iter().zip(&made_by.attributes).zip(&values) {
-            let default = match a.default.as_ref().filter(|_| open(c, a).is_none()) {
-                Some(e) => {
-                    let e = cast(self.expr(e, &mut Scope::new(Rc::default()))?, &c.ty, context)?;
-                    e.as_literal().cloned().ok_or_else(|| bad(format!("The default of {} is no constant", c.name)))?
-                }
-                None => filler(&c.ty),
-            };
-            let default = array_of(&[default], &c.ty)?;
-            columns.push(arrow::compute::concat(&[array.as_ref(), default.as_ref()]).map_err(internal)?);
-        }
-        let rows = KeyedRows::new(keys, &arrays, columns, ranges, &self.env.shared.budget)?;
-        if in_networks {
-            return Ok(rows.in_networks(&networks));
-        }
-        if is_direct(made_by) {
-            return rows.last_of_each(&arrays);
-        }
-        let strategy = made_by
-            .layout
-            .iter()
-            .flat_map(|l| &l.args)
-            .find(|(name, _)| name.eq_ignore_ascii_case("range_lookup_strategy"));
-        let greatest = matches!(strategy, Some((_, ast::Expr { kind: ast::ExprKind::Literal(ast::Literal::String(s)), .. })) if &s[..] == b"max");
-        Ok(if greatest { rows.greatest_range() } else { rows })
     }
 }

@@ -91,12 +91,13 @@ impl Binder<'_> {
             _ => None,
         };
         let rows = self.made_once(&dictionary.schema, Lookup::Relatives(level), || {
-            let parents = self.parents(&dictionary)?;
+            let all = self.dictionary_rows(&dictionary.schema, &dictionary.made_by)?;
+            let parents = self.parents(&dictionary, &all)?;
             let rows = match level {
                 Some(level) => self.descendants(&parents, level)?,
                 None => self.ancestors(&parents)?,
             };
-            Ok(rows.counted_with(&dictionary.rows))
+            Ok(rows.counted_with(&all))
         })?;
         let found = self.looked_up(&rows, 0, Type::array(Type::UInt64), vec![number(&key)?])?;
         match (f.name.as_str(), second) {
@@ -112,7 +113,7 @@ impl Binder<'_> {
         }
     }
 
-    fn parents(&self, dictionary: &Dictionary) -> Result<Parents> {
+    fn parents(&self, dictionary: &Dictionary, rows: &KeyedRows) -> Result<Parents> {
         let at = dictionary.made_by.attributes.iter().position(|a| a.flags.contains(&"HIERARCHICAL"));
         let key = dictionary.made_by.primary_key.first();
         let key = dictionary.schema.columns.iter().position(|c| key.is_some_and(|k| *c.name == *k.value));
@@ -126,7 +127,7 @@ impl Binder<'_> {
             None => (!is_nullable).then_some(0),
         };
         let values = |i: usize| -> Result<Vec<Option<u64>>> {
-            let column = dictionary.schema.columns.get(i).zip(dictionary.rows.column(i + 1));
+            let column = dictionary.schema.columns.get(i).zip(rows.column(i + 1));
             let Some((c, array)) = column else { return Ok(Vec::new()) };
             let value = |row| Ok(value_at(&array, row, &c.ty)?.as_i128().and_then(|n| u64::try_from(n).ok()));
             (0..array.len()).map(value).collect()

@@ -7,7 +7,7 @@ mod using;
 
 use super::case::truth;
 use super::column::place;
-use super::join_on::{Keyed, constants, ids, joins, last_of_keys, settle, with_arrays, within};
+use super::join_on::{Keyed, constants, equality, ids, joins, last_of_keys, settle, with_arrays, within};
 use super::marks::take_off;
 use super::virtuals::is_virtual;
 use super::{Binder, Scope, Source, SourceColumn, Target};
@@ -289,7 +289,14 @@ impl Binder<'_> {
         let by_name = way.asof && conditions.is_empty();
         let picks = matches!(way.kind, Join::Match { .. }) && !way.free;
         let conditions = if picks { self.factored(&conditions, &left_ids, &right_ids)? } else { conditions };
+        // Values without a common type are compared all the same, where that is no JOIN's condition.
+        let is_no_key = |e: &Expr| {
+            let key = |(a, b): (&Expr, &Expr)| self.join_key(a.clone(), b.clone());
+            way.free && equality(e, &left_ids, &right_ids).map(key).is_some_and(|key| key.is_err())
+        };
+        let (compared, conditions): (Vec<Expr>, Vec<Expr>) = conditions.into_iter().partition(is_no_key);
         let Keyed { on: keys, mut rest, .. } = self.keyed(conditions, &left_ids, &right_ids)?;
+        rest.extend(compared);
         on.extend(keys);
         let mut kind = way.kind;
         if way.asof && on.len() <= usize::from(by_name) {

@@ -24,6 +24,7 @@ mod created;
 mod cycles;
 mod dependent;
 mod dictionary;
+mod dictionary_rows;
 mod earlier_views;
 pub(crate) mod expiry;
 mod expr;
@@ -55,6 +56,7 @@ mod marks;
 mod measured;
 mod moved;
 mod names;
+mod once;
 mod parameter;
 pub mod parameterized;
 mod partners;
@@ -89,11 +91,11 @@ use crate::engine::Settings;
 use crate::exec::QueryEnv;
 use crate::exec::totals::TotalsBelow;
 use crate::expr::{Expr, KeyedRows};
-use crate::plan::{Bound, ColId, Scan};
+use crate::plan::{Bound, ColId, Made, Scan};
 use crate::sql::ast;
 use clause::Clause;
 use olly_types::{Code, ColumnId, Error, Result, Type};
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeMap, HashMap};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -395,8 +397,8 @@ pub(crate) struct Cte<'q> {
     subqueries: usize,
     /// It is of a WITH RECURSIVE, and may read itself.
     recursive: bool,
-    /// All its readers are to get the same rows.
-    materialized: bool,
+    /// Where all its readers are to get the same rows: those that the first one has made.
+    materialized: Option<Rc<OnceCell<Arc<Made>>>>,
     /// What it means to itself.
     rows: Option<recursive::Rows>,
 }

@@ -5,7 +5,7 @@ use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use crate::sql::ast::{self, Literal, StatementKind};
 use crate::sql::{ParseOptions, parameters_in, parse_expression, parse_statement};
-use olly_types::text::{DateTimeOutput, TextOptions, Zone, to_text};
+use olly_types::text::{DateTimeInput, DateTimeOutput, TextOptions, Zone, to_text};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
 use std::rc::Rc;
@@ -99,7 +99,7 @@ pub(crate) fn with_parameters(
     let is_kept = match statement {
         StatementKind::CreateView(view) => view.materialized,
         StatementKind::CreateTable(_) | StatementKind::CreateFunction(_) | StatementKind::CreateDictionary(_) => true,
-        other => matches!(other, StatementKind::Alter(_)),
+        other => matches!(other, StatementKind::Alter(_) | StatementKind::Delete(_) | StatementKind::Update(_)),
     };
     if !is_kept || !sql.contains(&b'{') {
         return Ok(None);
@@ -179,7 +179,6 @@ fn end_of_field(text: &[u8]) -> Option<usize> {
 }
 
 fn parse_parameter(text: &str, ty: &Type, name: &str, zone: Zone) -> Result<Value> {
-    let options = TextOptions { dates_alone: true, zone, ..Default::default() };
     let bad = |e: Error| {
         let text = format!("{}: value {text} cannot be parsed as {ty} for query parameter '{name}'", e.message);
         Error { message: text, ..e }
@@ -206,7 +205,12 @@ fn parse_parameter(text: &str, ty: &Type, name: &str, zone: Zone) -> Result<Valu
             olly_types::text::unescape(text.as_bytes(), &mut raw).map_err(bad)?
         }
     }
-    let parse = |raw: &[u8]| olly_types::text::parse_value(raw, ty, &options);
+    let read = |raw: &[u8], date_time_input: DateTimeInput| {
+        let options = TextOptions { dates_alone: true, zone, date_time_input, ..Default::default() };
+        olly_types::text::parse_value(raw, ty, &options)
+    };
+    // ClickHouse reads times by the first alone.
+    let parse = |raw: &[u8]| read(raw, DateTimeInput::Basic).or_else(|_| read(raw, DateTimeInput::BestEffort));
     parse(&raw).map_err(|e| {
         let whole = ty.base().is_enum() || ty.base().is_compound() || *ty.base() == Type::Bool;
         if whole || text.is_empty() {

@@ -2,9 +2,11 @@
 //!
 //! Its rows are made while the query is bound: those of the first query of its UNION, then again and again what the others make
 //! of the rows of the step before, until they make none. Invariant: the rows are held of the query's memory; where there are more
-//! steps than max_recursive_cte_evaluation_depth, the query ends with an error once it has read the rows that there are.
+//! steps than max_recursive_cte_evaluation_depth, or a later one fails, the query ends with an error once it has read the rows that there are.
 
+use super::once::is_repeatable;
 use super::{Binder, Cte, Outer, Source, SourceColumn, Target};
+use crate::expr::{Expr, ExprKind};
 use crate::plan::{Bound, Col, Made, Output, Plan};
 use crate::sql::ast;
 use crate::sql::walk::{first_select, for_each_child};
@@ -76,13 +78,25 @@ impl Binder<'_> {
             columns: names.iter().cloned().zip(types.iter().cloned()).collect(),
             rows: Arc::new(made),
         };
-        let step = |rows: Rows| self.together(&again, &with_rows(outer, name, cte, rows));
+        let is_shared = self.settings().bool_or("enable_global_with_statement", true)?;
+        // In views of earlier builds such names mean the tables.
+        let with = chain.leader().filter(|leader| is_shared && !leader.is_earlier);
+        let step = |rows: Rows| {
+            // Each step's plan is gone before the next is made.
+            self.work.for_a_while(|| self.together(&again, &with_rows(outer, name, cte, rows), with.as_slice()))
+        };
         let mut types: Vec<Type> = start.columns.iter().map(|c| c.ty.clone()).collect();
         for _ in 0..TYPINGS {
             let made = step(table(&types, Made::new(&self.env.memory)?))?;
             if made.columns.len() != types.len() {
                 let text = format!("Recursive CTE {name}: {} columns, then {}", types.len(), made.columns.len());
                 return Err(Error::new(Code::SizesOfColumnsDoNotMatch, text));
+            }
+            if self.reads_around(&start.plan) || self.reads_around(&made.plan) {
+                return Err(Error::new(
+                    Code::UnsupportedMethod,
+                    format!("Recursive CTE '{name}' cannot be correlated"),
+                ));
             }
             let wider = types.iter().zip(&made.columns).map(|(t, c)| common_type(&[t.clone(), c.ty.clone()]));
             let wider = wider.collect::<Result<Vec<_>>>()?;
@@ -96,7 +110,14 @@ impl Binder<'_> {
         let mut next = self.typed(start, &types)?;
         let mut steps = 0;
         loop {
-            let block = self.run(next, usize::MAX)?;
+            let block = match self.run(next, usize::MAX) {
+                // A LIMIT may never get there.
+                Err(e) if steps > 0 && !e.is_cut_short() => {
+                    out.end = Some(e);
+                    break;
+                }
+                block => block?,
+            };
             if block.rows == 0 {
                 break;
             }
@@ -118,9 +139,41 @@ impl Binder<'_> {
         Ok(Some(self.made_source(&table(&types, out), alias)))
     }
 
-    /// The rows of all these queries.
-    fn together<'q>(&self, queries: &[&'q ast::Query], outer: &Rc<Outer<'q>>) -> Result<Bound> {
-        let bounds = queries.iter().map(|q| self.query(q, outer)).collect::<Result<Vec<_>>>()?;
+    /// The query of a CTE that does not read itself.
+    pub(super) fn of_cte<'q>(&self, cte: &Cte<'q>, outer: &Rc<Outer<'q>>) -> Result<Bound> {
+        let bound = self.query(cte.query, outer)?;
+        // A set does not tell how it was made.
+        let has_set = |e: &Expr| {
+            let mut found = false;
+            e.visit(&mut |part| found |= matches!(part.kind, ExprKind::InSet { .. }));
+            found
+        };
+        let may_differ = |_: &_| !is_repeatable(&bound.plan) || bound.plan.any_expr(&mut |e| has_set(e));
+        let Some(kept) = cte.materialized.as_ref().filter(|_| !self.is_idle.get()).filter(may_differ) else {
+            return Ok(bound);
+        };
+        let columns: Vec<Col> = bound.columns.iter().map(|c| Col { id: self.fresh(), ty: c.ty.clone() }).collect();
+        let rows = match kept.get() {
+            Some(rows) => Arc::clone(rows),
+            None => {
+                let own: Vec<Col> = bound.columns.iter().map(|c| Col { id: c.id, ty: c.ty.clone() }).collect();
+                let refused = || Error::unsupported("a MATERIALIZED query of WITH that has totals or is correlated");
+                let rows = self.made_now(&bound.plan, &own)?.ok_or_else(refused)?;
+                Arc::clone(kept.get_or_init(|| rows))
+            }
+        };
+        let shown = bound.columns.into_iter().zip(&columns).map(|(c, own)| Output { id: own.id, ..c }).collect();
+        Ok(Bound { plan: Plan::Made { columns, rows }, columns: shown, totals: None })
+    }
+
+    /// The rows of all these queries of a UNION, which see the WITH of `with`.
+    fn together<'q>(
+        &self,
+        queries: &[&'q ast::Query],
+        outer: &Rc<Outer<'q>>,
+        with: &[&'q ast::Select],
+    ) -> Result<Bound> {
+        let bounds = queries.iter().map(|q| self.query_in_union(q, outer, with, false)).collect::<Result<Vec<_>>>()?;
         self.union_of(bounds, false)
     }
 

@@ -80,6 +80,15 @@ impl Work {
         Ok(bound)
     }
 
+    /// Binds what is no part of the statement's plan, and counts only meanwhile.
+    pub fn for_a_while<T>(&self, bind: impl FnOnce() -> T) -> T {
+        let (nodes, looked) = (self.nodes.get(), self.looked.get());
+        let bound = bind();
+        self.nodes.set(nodes);
+        self.looked.set(looked);
+        bound
+    }
+
     /// Binds a query, whose steps stand beside those of the queries before it.
     pub fn of_query<T>(&self, bind: impl FnOnce() -> Result<T>) -> Result<T> {
         check_stack()?;

@@ -311,7 +311,7 @@ pub(super) fn altered(
     table: &Arc<TableSchema>,
     commands: &[&AlterCommand],
 ) -> Result<TableSchema> {
-    let mut next = TableSchema::clone(table);
+    let (env, mut next) = (&env.for_definition(), TableSchema::clone(table));
     let mut change = Columns::new(env, table);
     for command in commands {
         supported(next.engine, command)?;
@@ -535,7 +535,7 @@ fn with_settings(t: &mut TableSchema, change: impl FnOnce(&mut TableSchema)) -> 
 fn order_by(env: &Arc<QueryEnv>, t: &mut TableSchema, expr: &ast::Expr, added: &[String]) -> Result<()> {
     refuse(!t.descending.is_empty(), "MODIFY ORDER BY of a sorting key that descends")?;
     refuse(t.order_by_clause.is_empty(), "MODIFY ORDER BY of a table that the server has made")?;
-    let texts = |e: &ast::Expr| keys::parts(e).into_iter().map(super::create::bare).collect::<Vec<String>>();
+    let texts = |e: &ast::Expr| keys::parts(e).into_iter().map(crate::sql::name::column_name).collect::<Vec<String>>();
     if texts(expr) == texts(&stored_key(&t.order_by_clause)?) {
         return Ok(());
     }

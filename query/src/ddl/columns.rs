@@ -30,7 +30,12 @@ pub(super) fn declared(env: &Arc<QueryEnv>, list: &[ast::ColumnDef]) -> Result<V
     let nullable = env.settings.bool_or("data_type_default_nullable", false)?;
     let (mut out, mut next) = (Vec::new(), 1);
     for c in list {
-        out.extend(added(env, c, &mut next, nullable)?);
+        let mut own = added(env, c, &mut next, nullable)?;
+        if let ([column], true) = (own.as_mut_slice(), is_null_by_default(c)) {
+            let ty = column.ty.clone();
+            column.ty = if matches!(ty, Type::LowCardinality(_)) { Type::nullable(ty) } else { or_null(ty)? };
+        }
+        out.extend(own);
     }
     settle(env, &mut out)?;
     let untyped: Vec<&ast::ColumnDef> = list.iter().filter(|c| c.data_type.is_none() && c.nullable.is_none()).collect();
@@ -38,6 +43,13 @@ pub(super) fn declared(env: &Arc<QueryEnv>, list: &[ast::ColumnDef]) -> Result<V
         column.ty = or_null(column.ty.clone())?;
     }
     Ok(out)
+}
+
+/// `c String DEFAULT NULL`, by which other databases mean a column that may be NULL.
+fn is_null_by_default(c: &ast::ColumnDef) -> bool {
+    let default = c.default.as_ref().filter(|d| d.kind == ast::DefaultKind::Default).and_then(|d| d.expr.as_ref());
+    let is_null = default.is_some_and(|e| matches!(e.kind, ast::ExprKind::Literal(ast::Literal::Null)));
+    is_null && c.data_type.is_some() && c.nullable.is_none()
 }
 
 /// The type of a column that is declared NULL.

@@ -15,6 +15,7 @@ use crate::bind::table::{find_table, unknown_table};
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
 use crate::sql::display::{format_expr, format_sorting_key};
+use crate::sql::name::column_name;
 use crate::sql::rewrite::columns_read;
 use crate::sql::{ast, expression_of};
 use olly_types::catalog::{CatalogCommand, is_shared_table};
@@ -185,6 +186,8 @@ pub(super) fn definition(
     c: &ast::CreateTable,
     database: &str,
 ) -> Result<(TableSchema, Option<ast::Query>)> {
+    // The statement's own keeps the tables that its query has found, for filling the new one.
+    let (statement, env) = (env, &env.for_definition());
     if let (Some(engine), Some(elements)) = (&c.storage.engine, &c.elements)
         && engine.name == "GenerateRandom"
     {
@@ -220,6 +223,9 @@ pub(super) fn definition(
             }
             let copying = Arc::new(env.for_copied_columns()?);
             let (mut schema, fill) = definition(&copying, &copied(env, c, &other)?, database)?;
+            if c.storage.engine.is_some() && !schema.projections.is_empty() {
+                super::guards::new_projection(&schema)?;
+            }
             for c in &mut schema.columns {
                 c.role = other.column_named(&c.name).filter(|o| o.ty == c.ty).and_then(|o| o.role);
             }
@@ -229,7 +235,7 @@ pub(super) fn definition(
             return Ok((schema, fill));
         }
         (elements, ast::CreateSource::Query { query, empty }) => {
-            let bound = with_binder(env, |b| b.described(query))?;
+            let bound = with_binder(statement, |b| b.described(query))?;
             if !empty {
                 fill = Some(query.clone());
             }
@@ -430,7 +436,7 @@ pub(super) fn samples(
     columns: &[ColumnDef],
 ) -> Result<()> {
     let anywhere = t.is_on("compatibility_allow_sampling_expression_not_in_primary_key");
-    if !anywhere && !parts(primary).iter().any(|p| bare(p) == bare(e)) {
+    if !anywhere && !parts(primary).iter().any(|p| column_name(p) == column_name(e)) {
         return Err(Error::new(Code::BadArguments, "Sampling expression must be present in the primary key"));
     }
     let ty = crate::bind::Binder::new(env, None).standalone(e, &crate::bind::visible(columns))?.ty;
@@ -457,9 +463,9 @@ pub(super) fn reads(key: &ast::Expr, columns: &[ColumnDef]) -> Result<()> {
 
 /// A primary key must be the beginning of the sorting key.
 pub(super) fn is_prefix(primary: &ast::Expr, order: &ast::Expr) -> Result<()> {
-    let order: Vec<String> = parts(order).iter().map(|e| bare(e)).collect();
+    let order: Vec<String> = parts(order).iter().map(|e| column_name(e)).collect();
     for (i, part) in parts(primary).iter().enumerate() {
-        let (wanted, found) = (bare(part), order.get(i).map_or("nothing", String::as_str));
+        let (wanted, found) = (column_name(part), order.get(i).map_or("nothing", String::as_str));
         if wanted != found {
             let text = format!(
                 "Primary key must be a prefix of the sorting key, but the column in the position {i} is {found}, not {wanted}"
@@ -468,11 +474,6 @@ pub(super) fn is_prefix(primary: &ast::Expr, order: &ast::Expr) -> Result<()> {
         }
     }
     Ok(())
-}
-
-/// An expression's text without parentheses of its own.
-pub(super) fn bare(e: &ast::Expr) -> String {
-    format_expr(&ast::Expr { parenthesized: false, ..e.clone() })
 }
 
 pub(super) fn constraint(env: &QueryEnv, c: &ast::ConstraintDef) -> ConstraintDef {

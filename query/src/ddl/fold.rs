@@ -51,7 +51,8 @@ impl Arguments<'_> {
     fn of_type(&self, e: &ast::Expr, what: &str, ty: &Type) -> Result<Arc<str>> {
         let name = name(e)?;
         let column = self.column(&name, &format!("{what} column {name} does not exist in table declaration."))?;
-        if column.ty != *ty {
+        let own = column.ty.unnamed();
+        if own != ty && (own, ty) != (&Type::Bool, &Type::UInt8) {
             let text = format!(
                 "{what} column ({name}) for storage {} must have type {ty}. Provided column of type {}.",
                 self.engine, column.ty

@@ -7,7 +7,7 @@
 //! would have, since ClickHouse keeps with each part when its rows are to go.
 
 use super::columns::refuse;
-use super::create::{bare, since_mark};
+use super::create::since_mark;
 use super::keys::{expires, is_inlined, no_time, parts, volatile_call};
 use super::readers::{is_among, namesakes};
 use crate::bind::Binder;
@@ -18,6 +18,7 @@ use crate::exec::QueryEnv;
 use crate::expr::{Expr, ExprKind};
 use crate::sql::ast::{self, StatementKind, TtlAction, TtlElement};
 use crate::sql::display::{format_expr, format_storage};
+use crate::sql::name::column_name;
 use crate::sql::rewrite::{columns_read, is_within, rename_column};
 use crate::sql::walk::find_call;
 use crate::sql::{ParseOptions, expression_of, parse_statement};
@@ -202,7 +203,7 @@ pub(super) fn settle_groupings(env: &Arc<QueryEnv>, t: &mut TableSchema) -> Resu
     for e in elements(&t.ttl_text)? {
         let TtlAction::GroupBy { keys, set } = &e.action else { continue };
         let primary = expression_of(&format!("tuple({})", t.primary_key_text))?;
-        if !keys.iter().map(bare).eq(parts(&primary).into_iter().map(bare).take(keys.len())) {
+        if !keys.iter().map(column_name).eq(parts(&primary).into_iter().map(column_name).take(keys.len())) {
             let text =
                 format!("TTL Expression GROUP BY key should be a prefix of primary key ({})", t.primary_key_text);
             return Err(Error::new(Code::BadTtlExpression, text));

@@ -10,11 +10,12 @@ use crate::engine::partition_id_of;
 use crate::exec::QueryEnv;
 use crate::sql::ast;
 use crate::sql::display::format_expr;
+use crate::sql::expression_of;
 use olly_types::partition::Partitions;
 use olly_types::port::Settle;
 use olly_types::schema::TableSchema;
 use olly_types::value::{array_of, value_at};
-use olly_types::{Code, Error, Result, Type, Value};
+use olly_types::{Code, ColumnId, Error, Result, Type, Value};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -67,7 +68,16 @@ fn by_id(env: &QueryEnv, table: &TableSchema, id: &str) -> Result<Partitions> {
 
 /// The values that the rows of a partition have in the columns of its key.
 pub(super) fn partition_of(env: &Arc<QueryEnv>, table: &TableSchema, e: &ast::Expr) -> Result<Partition> {
-    let (given, key) = (fields(e), &table.partition_key);
+    let (mut given, key) = (fields(e), &table.partition_key);
+    let is_tuple = |id: &ColumnId| table.column(*id).is_some_and(|c| matches!(c.ty.base(), Type::Tuple(_)));
+    // A parameter or a cast may be the tuple of them all.
+    if given.as_slice() == std::slice::from_ref(e)
+        && !matches!(key.as_slice(), [only] if is_tuple(only))
+        && let Type::Tuple(elements) = Binder::new(env, None).standalone(e, &[])?.ty
+    {
+        let element = |n: usize| expression_of(&format!("tupleElement({}, {n})", format_expr(e)));
+        given = (1..=elements.len()).map(element).collect::<Result<_>>()?;
+    }
     if given.len() != key.len() {
         let text =
             format!("Wrong number of fields in the partition expression: {}, must be: {}", given.len(), key.len());

@@ -44,6 +44,8 @@ pub struct QueryEnv {
     pub inserted: Option<TableRows>,
     /// It copies the definition of a table or a view. An earlier build may have stored that, so checks that came later are left out.
     pub is_copying_definition: bool,
+    /// It binds the expressions of a table's definition, and evaluates them for no rows.
+    pub checks_definition: bool,
     /// Tables as the query has found them first: a name means one table in all of it, whatever is exchanged or replaced meanwhile.
     /// `CREATE TABLE … AS SELECT` and POPULATE bind theirs twice, for the columns and for the rows.
     pub(crate) tables: Mutex<BTreeMap<TableRef, Arc<TableSchema>>>,
@@ -87,6 +89,7 @@ impl QueryEnv {
             spill: OnceLock::new(),
             inserted: None,
             is_copying_definition: false,
+            checks_definition: false,
             tables: Mutex::default(),
             snapshots: Mutex::default(),
             held: Mutex::default(),
@@ -110,6 +113,7 @@ impl QueryEnv {
             spill: self.spill.clone(),
             inserted: None,
             is_copying_definition: self.is_copying_definition,
+            checks_definition: self.checks_definition,
             tables: Mutex::default(),
             snapshots: Mutex::default(),
             held: Mutex::default(),
@@ -189,6 +193,10 @@ impl QueryEnv {
         let mut env = self.as_seen();
         env.settings.set("deduplicate_insert", "disable")?;
         Ok(env)
+    }
+    /// The same query while it [checks a definition](QueryEnv::checks_definition).
+    pub fn for_definition(&self) -> Arc<QueryEnv> {
+        Arc::new(QueryEnv { checks_definition: true, ..self.as_seen() })
     }
     /// The same query for columns that are copied: no setting makes others of them, or finds fault with their codecs again.
     pub fn for_copied_columns(&self) -> Result<QueryEnv> {

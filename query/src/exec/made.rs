@@ -65,7 +65,7 @@ impl TableProvider for MadeTable {
                 .map(Some)
                 .map_err(|e| from_df(e.into()))
         });
-        let total = self.rows.batches.iter().map(|(_, n)| *n as u64).sum();
-        Ok(Arc::new(SourceExec::new("ReadFromRecursiveCTE".into(), schema, vec![pull], Some(total), false)))
+        let total = self.rows.count();
+        Ok(Arc::new(SourceExec::new("ReadFromPreparedSource".into(), schema, vec![pull], Some(total), false)))
     }
 }

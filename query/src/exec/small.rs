@@ -22,7 +22,8 @@ pub(super) fn read(env: &QueryEnv, plan: &Plan, limited: bool) -> Option<u64> {
     match plan {
         Plan::One => Some(1),
         Plan::Values { rows, .. } => Some(*rows as u64),
-        Plan::Made { .. } | Plan::System(_) => None,
+        Plan::Made { rows, .. } => Some(rows.count()),
+        Plan::System(_) => None,
         Plan::Numbers { count, .. } => *count,
         Plan::Scan(scan) => {
             let table = scan.borrow().snapshot.schema().id;

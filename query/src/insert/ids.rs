@@ -50,8 +50,6 @@ pub(super) struct Ids {
 /// The identity of a block, of which its pieces get theirs.
 pub(super) struct BlockId {
     pub hash: u128,
-    /// The names of the partitions that it has rows of.
-    pub partitions: BTreeSet<String>,
     /// Rows of a piece. They follow from what was given: complete rows may have other sizes the next time.
     pub piece_rows: usize,
     /// That is less than all.
@@ -69,13 +67,15 @@ impl Ids {
     pub fn of(env: &QueryEnv, to: &Destination, query: Option<&ast::Query>) -> Result<Option<Ids>> {
         let table = &to.schema;
         let token = env.settings.get("insert_deduplication_token").filter(|t| !t.is_empty()).map(str::to_string);
-        let by_rows = match env.settings.get("deduplicate_insert") {
+        match env.settings.get("deduplicate_insert") {
             Some("disable") => return Ok(None),
-            Some("backward_compatible_choice") => env.settings.bool_or("insert_deduplicate", true)?,
-            _ => true,
-        };
+            Some("backward_compatible_choice") if !env.settings.bool_or("insert_deduplicate", true)? => {
+                return Ok(None);
+            }
+            _ => {}
+        }
         // ClickHouse's Buffer table joins what it is given, so equal INSERTs are no equal blocks.
-        let by_rows = by_rows && !to.is_buffered;
+        let by_rows = !to.is_buffered;
         let wanted = match table.deduplicates() {
             Some(false) => false,
             // Without a window of its own a plain MergeTree table knows only tokens.
@@ -136,7 +136,6 @@ impl Ids {
         let piece_rows = given.block.rows.div_ceil(pieces).clamp(1, PIECE_ROWS);
         Ok(BlockId {
             hash: h.finish(),
-            partitions: BTreeSet::new(),
             piece_rows,
             is_cut: piece_rows < given.block.rows,
             by_rows: self.by_rows,
@@ -192,10 +191,10 @@ impl BlockId {
     }
 
     /// The id of the `nth` piece that a data group gets. `rows`: which of the block's rows that gets, since a default such as
-    /// `rand()` in the key sends others there each time. `cut`: which of how many parts of the piece it is, where
+    /// `rand()` in the key sends others there each time; `partitions`: the names of those that they may be in. `cut`: which of how many parts of the piece it is, where
     /// defaults have made that too large. Cut in another way, also where a column has another type and so another size, a block is
     /// stored again, and no row is taken for another.
-    pub fn piece(&self, rows: &[u32], nth: usize, cut: (usize, usize)) -> RequestId {
+    pub fn piece(&self, rows: &[u32], partitions: &BTreeSet<String>, nth: usize, cut: (usize, usize)) -> RequestId {
         let mut h = ContentHasher::default();
         h.field(&self.hash.to_le_bytes());
         h.field(&(nth as u64).to_le_bytes());
@@ -207,9 +206,9 @@ impl BlockId {
         }
         [cut.0, cut.1].into_iter().filter(|_| cut.1 > 1).for_each(|n| h.field(&(n as u64).to_le_bytes()));
         rows.iter().filter(|_| self.by_rows).for_each(|row| h.update(&row.to_le_bytes()));
-        self.partitions.iter().for_each(|name| h.field(name.as_bytes()));
+        partitions.iter().for_each(|name| h.field(name.as_bytes()));
         let id = RequestId(h.finish());
-        self.partitions.first().filter(|_| self.partitions.len() == 1).map_or(id, |only| id.in_partition(only))
+        partitions.first().filter(|_| partitions.len() == 1).map_or(id, |only| id.in_partition(only))
     }
 }
 

@@ -8,7 +8,7 @@ use olly_types::batch::{dictionary_of, spread_bytes, value_bytes};
 use olly_types::schema::TableSchema;
 use olly_types::value::value_at;
 use olly_types::{Code, ColumnId, Error, Result, Type, Value, limits};
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 /// Longest value of a LowCardinality column in PARTITION BY: a flush spreads it over all rows that have it.
@@ -70,9 +70,18 @@ impl Touched {
         self.firsts.iter().map(of_row)
     }
 
-    /// As the store knows them.
-    pub fn names(&self) -> Result<BTreeSet<String>> {
+    /// As the store knows them, by their numbers.
+    pub fn names(&self) -> Result<Vec<String>> {
         self.values().map(|values| olly_types::partition::text(&values?)).collect()
+    }
+
+    /// Some rows by the numbers of their partitions.
+    pub fn apart(&self, rows: Vec<u32>) -> BTreeMap<usize, Vec<u32>> {
+        let mut apart: BTreeMap<usize, Vec<u32>> = BTreeMap::new();
+        for row in rows {
+            apart.entry(self.of_rows.get(row as usize).map_or(0, |n| *n as usize)).or_default().push(row);
+        }
+        apart
     }
 }
 

@@ -18,7 +18,7 @@ use olly_types::hash::hash64;
 use olly_types::port::{Patience, WriteBlock};
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::{Code, ColumnId, Error, GroupId, Result, TenantId, Type, limits, route};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
@@ -65,6 +65,8 @@ struct Place {
     /// Where rows without a routing key go: a number per request.
     seed: u64,
     spread: Spread,
+    /// The table has materialized views.
+    is_followed: bool,
     /// The group that gets all rows, where they need one.
     home: Option<GroupId>,
     /// The first number of the rows' arrival.
@@ -77,9 +79,10 @@ fn blocks_of(
     rows: usize,
     columns: &[(ColumnId, ArrayRef)],
     block: Option<&BlockId>,
+    partitions: &Touched,
     place: Place,
 ) -> Result<Vec<WriteBlock>> {
-    let Place { tenant, groups, seed, spread, home, arrival } = place;
+    let Place { tenant, groups, seed, spread, is_followed, home, arrival } = place;
     let type_of = |id: ColumnId| type_of(schema, id);
     // Tables whose merges fold rows have equal keys in one group, however many rows come with them.
     let small = super::part_order::is_small(schema, rows) && schema.fold.is_none();
@@ -97,8 +100,23 @@ fn blocks_of(
         };
         BTreeMap::from([(home.unwrap_or(route::group_of(hash, groups)), (0..rows as u32).collect())])
     };
-    let mut out = Vec::new();
+    // The partitions of a table that keeps no rows say nothing of where they are.
+    let names = if block.is_some() && schema.engine != Engine::Null { partitions.names()? } else { Vec::new() };
+    // As in ClickHouse each partition knows its rows of a block, whatever becomes of the others. But views must see them together, and
+    // keys that are drawn would bring other rows under the same id.
+    let is_apart = names.len() > 1 && !is_followed && block.is_some_and(|block| !block.has_drawn_keys);
+    let mut shares: Vec<(GroupId, Vec<u32>, &[String])> = Vec::new();
     for (group, picks) in by_group {
+        if is_apart {
+            let named = |(n, picks)| (group, picks, names.get(n..=n).unwrap_or_default());
+            shares.extend(partitions.apart(picks).into_iter().map(named));
+        } else {
+            shares.push((group, picks, &names));
+        }
+    }
+    let mut out = Vec::new();
+    for (group, picks, names) in shares {
+        let names: BTreeSet<String> = names.iter().cloned().collect();
         let picks = UInt32Array::from(picks);
         let mut stored = Vec::with_capacity(columns.len());
         for (id, array) in columns {
@@ -119,7 +137,7 @@ fn blocks_of(
             split(schema, place, n, &piece, most, &mut out)?;
             let parts = out.len() - first;
             for (part, made) in out.iter_mut().skip(first).enumerate() {
-                made.id = block.map(|block| block.piece(picks.values(), nth, (part, parts)));
+                made.id = block.map(|block| block.piece(picks.values(), &names, nth, (part, parts)));
             }
         }
     }
@@ -361,14 +379,11 @@ impl Writer {
                 groups: self.env.shared.catalog.data_groups(),
                 seed: self.env.context.seed,
                 spread: self.spread,
+                is_followed: self.followers.exist(),
                 home: self.home,
                 arrival: super::arrival::numbers(self.env.shared.clock.now(), given),
             };
-            // The partitions of a table that keeps no rows say nothing of where they are.
-            if let Some(id) = id.as_mut().filter(|_| schema.engine != Engine::Null) {
-                id.partitions = partitions.names()?;
-            }
-            let blocks = blocks_of(&schema, rows, &columns, id.as_ref(), place)?;
+            let blocks = blocks_of(&schema, rows, &columns, id.as_ref(), &partitions, place)?;
             drop(columns);
             let mut blocks = super::views::with_views(&self.env, blocks, &self.followers).await?;
             blocks.retain(|b| !b.sections.is_empty());

@@ -293,6 +293,11 @@ impl Made {
     pub fn new(memory: &Arc<Budget>) -> Result<Made> {
         Ok(Made { batches: Vec::new(), held: memory.reserve(0)?, end: None })
     }
+
+    /// How many there are.
+    pub fn count(&self) -> u64 {
+        self.batches.iter().map(|(_, rows)| *rows as u64).sum()
+    }
 }
 
 /// Operators.

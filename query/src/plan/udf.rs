@@ -57,6 +57,10 @@ fn known(e: &(dyn std::error::Error + 'static)) -> Option<olly_types::Error> {
             let text = format!("Cannot spill, no file descriptor is left: {io}. Raise the server's `ulimit -n`");
             return Some(Error::retry(Code::CannotOpenFile, text));
         }
+        // Queries touch no other files through DataFusion.
+        if let Some(io) = s.downcast_ref::<std::io::Error>().filter(|io| io.raw_os_error().is_some()) {
+            return Some(Error::new(Code::CannotOpenFile, format!("Cannot spill to tmp/ of the data folder: {io}")));
+        }
         // What was wrapped whole may be one of DataFusion's own, whose cause is below its root.
         if let Some(inner) = s.downcast_ref::<DataFusionError>() {
             let root = inner.find_root();

@@ -67,7 +67,7 @@ impl Binder<'_> {
     ) -> Result<(Plan, Option<Totals>)> {
         if group.all {
             // What subqueries give are keys, as other values are.
-            plan = self.join_subqueries(plan, s)?;
+            plan = self.join_subqueries(plan, None, s)?;
             if group.cube.is_none() {
                 for key in all_keys(&clauses.items, s).into_iter().flat_map(super::group_by::keys_of) {
                     group.add(key, self);
@@ -102,7 +102,7 @@ impl Binder<'_> {
                 plan = self.before_arrays(plan, clauses.behind_having().map(|(e, _)| e).collect(), &late, s);
             }
             plan = join_arrays(plan, pending);
-            plan = self.join_subqueries(plan, s)?;
+            plan = self.join_subqueries(plan, None, s)?;
             let filtered = (filtered || clauses.having.is_some()) && s.sources.len() > 1;
             let plan = match (clauses.having.take(), s.sources.as_slice()) {
                 (Some(h), [only]) if only.totals.is_some() => filter_groups(plan, h, "HAVING", s)?,

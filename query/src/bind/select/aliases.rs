@@ -38,7 +38,8 @@ impl Binder<'_> {
             let mut next = Outer::clone(&current);
             match item {
                 ast::WithItem::Cte { name, columns, query, materialized, .. } => {
-                    let materialized = *materialized && self.settings().bool_or("enable_materialized_cte", false)?;
+                    let is_once = *materialized && self.settings().bool_or("enable_materialized_cte", false)?;
+                    let materialized = is_once.then(Rc::default);
                     if seen.contains(&name.value.as_str()) {
                         let text = format!("CTE with name {} already exists", name.value);
                         return Err(Error::new(Code::MultipleExpressionsForAlias, text));

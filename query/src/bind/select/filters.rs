@@ -29,7 +29,7 @@ impl Binder<'_> {
         }
         s.forbid = None;
         plan = join_arrays(plan, take(&mut s.pending));
-        plan = self.join_subqueries(plan, s)?;
+        plan = self.join_subqueries(plan, Some(&predicate), s)?;
         plan = self.before_filter(plan, &mut predicate, s);
         marks::take_off(&mut predicate);
         plan = self.partnered(plan, &predicate)?;
@@ -57,7 +57,8 @@ impl Binder<'_> {
         if !s.pending.is_empty() {
             return Err(Error::new(Code::IllegalPrewhere, "The function arrayJoin is found in PREWHERE"));
         }
-        plan = self.join_subqueries(plan, s)?;
+        // It holds ahead of FINAL and of joins: what it says of the rows behind these is not known.
+        plan = self.join_subqueries(plan, Some(&Expr::literal(Value::UInt(1), Type::UInt8)), s)?;
         let table = if joined { table_with(&mut plan, &read)? } else { &mut plan };
         let rows = std::mem::replace(table, Plan::One);
         let early = !self.settings().bool_or("apply_prewhere_after_final", false)?;

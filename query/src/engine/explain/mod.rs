@@ -75,7 +75,8 @@ pub fn explain(env: &Arc<QueryEnv>, e: &Explain) -> Result<Outcome> {
 
 /// What the text of an EXPLAIN answers.
 pub fn explain_text(env: &Arc<QueryEnv>, text: &str) -> Result<Block> {
-    let statement = crate::sql::parse_statement(text.as_bytes(), Default::default())?;
+    let options = crate::sql::ParseOptions { identifiers: Some(&env.parameters), ..Default::default() };
+    let statement = crate::sql::parse_statement(text.as_bytes(), options)?;
     match statement.kind {
         StatementKind::Explain(e) => match explain(env, &e)? {
             Outcome::Block(block) => Ok(block),

@@ -62,7 +62,7 @@ impl Parser<'_> {
         }
         // ClickHouse too reads `groupConcat(x, ', ')` as `groupConcat(', ')(x)`.
         if let [_, separator] = args.as_slice()
-            && matches!(&separator.kind, ExprKind::Literal(Literal::String(_)))
+            && matches!(&separator.kind, ExprKind::Literal(Literal::String(_)) | ExprKind::Parameter(_))
             && JOINS_TEXTS.iter().any(|n| name.eq_ignore_ascii_case(n))
         {
             let behind = parameters.iter().flatten().skip(1).cloned();

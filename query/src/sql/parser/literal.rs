@@ -278,6 +278,10 @@ impl Parser<'_> {
                 let n = self.number()?;
                 super::super::display::write_literal(out, &n);
             }
+            // A parameter of an aggregate function.
+            TokenKind::LBracket | TokenKind::LParen => {
+                super::super::display::write_literal(out, &self.setting_literal()?)
+            }
             TokenKind::BareWord | TokenKind::QuotedIdent => {
                 let next = self.peek_at(1);
                 let named = matches!(next.kind, TokenKind::BareWord | TokenKind::QuotedIdent)

@@ -165,6 +165,8 @@ impl Parser<'_> {
         let like = self.like_filter()?;
         let filter = if like.is_none() && self.kw("WHERE") { Some(self.expr()?) } else { None };
         let limit = if self.kw("LIMIT") { Some(self.expr()?) } else { None };
+        // To ClickHouse an empty pattern is none.
+        let like = like.filter(|like| !like.pattern.is_empty());
         Ok(ShowFilter { like, filter, limit })
     }
 

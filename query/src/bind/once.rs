@@ -1,0 +1,83 @@
+//! Rows that a plan reads in several places. Each place runs their operators anew, so those that may give other rows the second time
+//! are run while the query is bound, and their rows take their place.
+//!
+//! Invariant: such rows are held of the query's memory.
+
+use super::dependent::reads;
+use super::{Binder, marks};
+use crate::plan::{AggCall, Bound, Col, ColId, Made, Output, Plan};
+use olly_types::Result;
+use olly_types::batch::value_bytes;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// Whether a plan gives the same rows each time, in whatever order its threads bring them.
+pub(super) fn is_repeatable(plan: &Plan) -> bool {
+    !plan.any(sees_order) && !plan.any_expr(&mut |e| !e.deterministic() || e.depends_on_order())
+}
+
+/// Whether an operator's rows may depend on the order of those that it reads, or on the moment.
+fn sees_order(plan: &Plan) -> bool {
+    match plan {
+        Plan::Aggregate { aggs, most, .. } => most.is_some() || !aggs.iter().all(|(_, call)| is_exact(call)),
+        Plan::Sort { fetch, .. } => fetch.is_some(),
+        Plan::Limit { .. } | Plan::Cut { .. } | Plan::LimitBy { .. } | Plan::Window { .. } | Plan::System(_) => true,
+        _ => false,
+    }
+}
+
+/// Whether the order of the rows is sure to have no part in an aggregate's result. It has in the last digits of floats.
+fn is_exact(call: &AggCall) -> bool {
+    match call.resolved.plain() {
+        Some(("count" | "uniqExact", _)) => true,
+        Some(("sum" | "min" | "max", _)) => !call.resolved.result.is_or_holds(|ty| ty.is_float()),
+        _ => false,
+    }
+}
+
+impl Binder<'_> {
+    /// The rows of a plan as they are now; None where it cannot be run by itself, or need not.
+    pub(super) fn made_now(&self, plan: &Plan, columns: &[Col]) -> Result<Option<Arc<Made>>> {
+        let needs_more = plan.any(|own| matches!(own, Plan::Totals { .. })) || self.reads_around(plan);
+        if needs_more || self.is_idle.get() || self.run.is_none() || columns.is_empty() {
+            return Ok(None);
+        }
+        let mut plan = plan.clone();
+        plan.change_exprs(&mut marks::take_off);
+        let columns = columns.iter().map(|c| Output { id: c.id, name: String::new(), ty: c.ty.clone() }).collect();
+        let mut made = Made::new(&self.env.memory)?;
+        self.feed(Bound { plan, columns, totals: None }, &mut |batch| {
+            let batch = crate::exec::held::shortened(batch).map_err(crate::plan::udf::from_df)?;
+            made.held.grow(batch.columns().iter().map(value_bytes).sum())?;
+            made.batches.extend((batch.num_rows() > 0).then(|| (batch.columns().to_vec(), batch.num_rows())));
+            Ok(true)
+        })?;
+        Ok(Some(Arc::new(made)))
+    }
+
+    /// Whether a plan reads columns of a query around the one that is being bound.
+    pub(super) fn reads_around(&self, plan: &Plan) -> bool {
+        let around: BTreeSet<ColId> = self.around.borrow().iter().flat_map(|(_, e)| e.columns()).collect();
+        !around.is_empty() && !reads(plan, &around).is_empty()
+    }
+
+    /// Makes a plan [repeatable](is_repeatable), as far as its columns are known: those of subqueries and of groups are, while a scan
+    /// gets more as long as names are bound. `is_complete`: all are bound.
+    pub(super) fn make_repeatable(&self, plan: &mut Plan, is_complete: bool) -> Result<()> {
+        if is_repeatable(plan) {
+            return Ok(());
+        }
+        let is_of_subquery = matches!(plan, Plan::Project { .. }) || sees_order(plan) && !plan.inputs().is_empty();
+        if !is_of_subquery {
+            plan.parts_mut().1.into_iter().try_for_each(|input| self.make_repeatable(input, false))?;
+            if !is_complete || is_repeatable(plan) {
+                return Ok(());
+            }
+        }
+        let columns = plan.columns();
+        if let Some(rows) = self.made_now(plan, &columns)? {
+            *plan = Plan::Made { columns, rows };
+        }
+        Ok(())
+    }
+}

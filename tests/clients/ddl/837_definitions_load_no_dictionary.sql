@@ -1,0 +1,32 @@
+-- A migration makes its tables first, and fills the source of a dictionary afterwards.
+CREATE TABLE src (k UInt64, s String) ENGINE = Memory;
+CREATE DICTIONARY d (k UInt64, s String DEFAULT 'none') PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'src' DB 'ddl')) LAYOUT(HASHED()) LIFETIME(300);
+CREATE TABLE ev (k UInt64, s String MATERIALIZED dictGet('ddl.d', 's', k), CONSTRAINT c CHECK dictHas('ddl.d', k) OR k > 1) ORDER BY k;
+SELECT status FROM system.dictionaries WHERE database = 'ddl' AND name = 'd';
+ALTER TABLE ev ADD COLUMN t String DEFAULT dictGetOrDefault('ddl.d', 's', k, 'x');
+SELECT status FROM system.dictionaries WHERE database = 'ddl' AND name = 'd';
+CREATE VIEW v AS SELECT dictGet('ddl.d', 's', k) AS s FROM ev;
+CREATE VIEW w AS SELECT * FROM d;
+SELECT status FROM system.dictionaries WHERE database = 'ddl' AND name = 'd';
+CREATE MATERIALIZED VIEW mv ENGINE = Memory AS SELECT dictGetOrNull('ddl.d', 's', k) AS s FROM ev;
+SELECT status FROM system.dictionaries WHERE database = 'ddl' AND name = 'd';
+CREATE TABLE target (s String) ENGINE = Memory;
+CREATE MATERIALIZED VIEW mv2 TO target AS SELECT dictGet('ddl.d', 's', k) AS s FROM ev;
+CREATE TABLE copy AS ev;
+DESCRIBE (SELECT dictGet('ddl.d', 's', k) FROM ev);
+SELECT status FROM system.dictionaries WHERE database = 'ddl' AND name = 'd';
+INSERT INTO src VALUES (1, 'a');
+INSERT INTO ev (k) VALUES (1), (2);
+SELECT k, s, t FROM ev ORDER BY k;
+SELECT * FROM v ORDER BY s;
+SELECT * FROM w;
+SELECT * FROM mv ORDER BY s;
+SELECT * FROM target ORDER BY s;
+-- The source need not be there yet.
+CREATE DICTIONARY early (k String, n UInt8, s String) PRIMARY KEY k, n SOURCE(CLICKHOUSE(TABLE 'later' DB 'ddl')) LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(300);
+CREATE TABLE uses (k String, s String DEFAULT dictGet('ddl.early', 's', (k, 1))) ORDER BY k;
+CREATE TABLE later ENGINE = Memory AS SELECT 'k' AS k, 1 AS n, 'found' AS s;
+INSERT INTO uses (k) VALUES ('k');
+SELECT * FROM uses;
+CREATE TABLE filled ENGINE = Memory AS SELECT dictGet('ddl.early', 's', (k, 1)) AS s, (SELECT max(dictGet('ddl.d', 's', k)) FROM ev) AS m FROM uses;
+SELECT * FROM filled;
