@@ -37,7 +37,7 @@ pub(super) const TABLES: &[Table] = &[
         filled: "database table name type position default_kind default_expression data_compressed_bytes \
                  data_uncompressed_bytes marks_bytes comment is_in_partition_key is_in_sorting_key \
                  is_in_primary_key is_in_sampling_key compression_codec character_octet_length numeric_precision \
-                 numeric_precision_radix numeric_scale datetime_precision serialization_hint",
+                 numeric_precision_radix numeric_scale datetime_precision serialization_hint statistics",
         rows: columns,
     },
     Table {
@@ -171,7 +171,7 @@ fn uncompressed_bytes(cx: &SystemContext<'_>, t: &TableSchema) -> Option<u64> {
 }
 
 /// The rows and bytes that a table has itself, a view in the table that was made for it, or a Merge table in its tables; `merged`: those
-/// of the Merge tables on the way.
+/// of the Merge and Buffer tables on the way.
 fn totals_of(
     cx: &SystemContext<'_>,
     t: &TableSchema,
@@ -182,6 +182,13 @@ fn totals_of(
         Engine::MaterializedView => {
             let inner = inner_of(&*cx.engine.catalog, t)?;
             totals_of(cx, &inner, merged)
+        }
+        // All that it was given is in its table, and it takes no room itself.
+        Engine::Buffer if merged.insert(t.id, None).is_none() => {
+            let target = t.view.as_ref()?.target.as_ref()?;
+            let totals = totals_of(cx, &*cx.engine.catalog.table(&target.database, &target.name)?, merged);
+            merged.remove(&t.id);
+            totals.map(|(rows, _)| (rows, 0))
         }
         Engine::Merge => {
             if let Some(known) = merged.get(&t.id) {
@@ -416,6 +423,8 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             row.extend(numbers_of(&c.ty));
             // No column is sparse here.
             row.push(if may_be_sparse(&t, c) { s("Default") } else { Value::Null });
+            let kinds = c.statistics.as_deref().unwrap_or_default();
+            row.push(s(kinds.replace("tdigest", "TDigest").replace("uniq", "Uniq").replace(", ", ",")));
             out.push(row);
         }
     }

@@ -217,7 +217,9 @@ impl<'a> Binder<'a> {
         let mut args = Vec::with_capacity(f.args.len());
         for (i, a) in f.args.iter().enumerate() {
             let own = self.next.get();
-            if let Err(e) = self.argument(a, s, &mut args) {
+            if let Some(unasked) = self.needless(function.name, a, &args, s)? {
+                args.push(unasked);
+            } else if let Err(e) = self.argument(a, s, &mut args) {
                 s.forget_since(own);
                 // What is missing here alone has a type in ClickHouse, on which that of the call depends.
                 if matches!(e.code, Code::NotImplemented | Code::NoCommonType | Code::IllegalColumn) {

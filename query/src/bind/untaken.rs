@@ -1,11 +1,14 @@
-//! `if` and `multiIf` whose constant conditions never get to an argument that cannot be bound.
+//! `if` and `multiIf` whose constant conditions never get to an argument that cannot be bound, and AND and OR that need not.
 //!
 //! ClickHouse drops such an argument where it finds no type for it. What fails only when it is computed has one, and so a part in the
 //! type of the call.
 
-use super::{Binder, Scope};
+use super::case::{is_repeated, truth};
+use super::{Binder, Clause, Scope};
 use crate::expr::Expr;
 use crate::sql::ast;
+use crate::sql::rewrite::is_membership;
+use crate::sql::walk::find_call;
 use olly_types::{Result, Type, Value};
 
 impl Binder<'_> {
@@ -30,7 +33,7 @@ impl Binder<'_> {
                 None => s.attempt(|s| Ok(Some(self.expr(written, s)?).filter(|e| e.as_literal().is_some())))?,
             };
             let is_null = |e: &Expr| e.as_literal() == Some(&Value::Null);
-            match condition.and_then(|e| if is_null(&e) { Some(false) } else { super::case::truth(&e) }) {
+            match condition.and_then(|e| if is_null(&e) { Some(false) } else { truth(&e) }) {
                 Some(true) => {
                     place = i + 1;
                     break;
@@ -57,6 +60,38 @@ impl Binder<'_> {
         };
         s.branches.push((f, place));
         Ok(Some(taken))
+    }
+
+    /// An operand of a condition's AND or OR that one of those `before` it has decided, for its type alone: its subqueries of IN are not
+    /// asked. Dashboards write so what may be left out: `'' = '' OR id IN (SELECT …)`. None for any other argument.
+    pub(super) fn needless(
+        &self,
+        function: &str,
+        written: &ast::Expr,
+        before: &[Expr],
+        s: &mut Scope<'_>,
+    ) -> Result<Option<Expr>> {
+        let asks = |f: &ast::FunctionCall| {
+            is_membership(&f.name)
+                && f.args.last().is_some_and(|right| matches!(right.kind, ast::ExprKind::Subquery(_)))
+        };
+        let is_needless = matches!(function, "and" | "or")
+            && matches!(s.forbid, Some(Clause::Where | Clause::Prewhere))
+            && !self.is_idle.get()
+            && before.iter().any(|e| truth(e) == Some(function == "or"))
+            && find_call(written, &asks).is_some();
+        if !is_needless {
+            return Ok(None);
+        }
+        let (cache, joined) = (s.cache.clone(), s.joined.len());
+        self.is_idle.set(true);
+        // What repeats rows is computed all the same.
+        let bound =
+            s.attempt(|s| Ok(Some(self.expr(written, s)?).filter(|e| s.joined.len() == joined && !is_repeated(e, s))));
+        self.is_idle.set(false);
+        // Who else names its aliases needs their sets.
+        s.cache = cache;
+        bound
     }
 
     /// An expression of the type that the argument has to ClickHouse, if it has one. Views of earlier builds find their columns by the

@@ -513,12 +513,11 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
 
 /// Changes settings. Those by which parts are made may only be said again as they are written (472).
 fn with_settings(t: &mut TableSchema, change: impl FnOnce(&mut TableSchema)) -> Result<()> {
-    const FIXED: [&str; 3] = ["index_granularity", "index_granularity_bytes", "enable_mixed_granularity_parts"];
     super::table_settings::note_granularity(t);
     let written = |t: &TableSchema, name: &str| {
         t.written_settings.get(name).cloned().or_else(|| t.setting(name).map(str::to_string))
     };
-    let before = FIXED.map(|name| (name, written(t, name)));
+    let before = super::table_settings::FIXED.map(|name| (name, written(t, name)));
     let was_sound = super::table_settings::check_granule_bytes(t).is_ok();
     change(t);
     match before.iter().find(|(name, was)| written(t, name) != *was) {

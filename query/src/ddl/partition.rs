@@ -115,12 +115,21 @@ pub(super) fn command(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &A
 pub(super) fn recount(env: &QueryEnv, table: &TableSchema) {
     let tenant = env.session.tenant.tenant;
     let mut rows: HashMap<String, u64> = HashMap::new();
+    let mut times: HashMap<String, (i64, i64)> = HashMap::new();
+    // The store knows the range of one time.
+    let is_timed = crate::engine::time_column(table).is_some_and(|c| Some(c.id) == table.event_time);
     for p in env.shared.snapshots.parts_of(table.id).into_iter().filter(|p| !p.lost) {
+        if let (true, Some(least), Some(most)) = (is_timed, p.min_time, p.max_time) {
+            let [least, most] = [least, most].map(|time| time.0.div_euclid(1_000_000_000));
+            let known = times.entry(p.partition.clone()).or_insert((least, most));
+            *known = (least.min(known.0), most.max(known.1));
+        }
         *rows.entry(p.partition).or_default() += p.rows;
     }
     // Rows that are in memory are those that came: nothing has changed them.
     if env.shared.snapshots.totals(tenant, table.id).is_some_and(|(all, _)| all == rows.values().sum::<u64>()) {
         env.shared.parts.counted(tenant, table.id, &rows);
+        times.iter().for_each(|(partition, times)| env.shared.parts.timed(tenant, table.id, partition, *times));
     }
 }
 

@@ -23,9 +23,14 @@ pub struct TableSetting {
     pub default: &'static str,
     /// Whether it may have another value than the default.
     pub accepted: bool,
+    /// Whether that does something here.
+    pub works: bool,
 }
 
-/// Name, type, effect (`+`: accepted, `-`: its default only), default.
+/// Those by which parts are made: no ALTER changes them.
+pub const FIXED: [&str; 3] = ["index_granularity", "index_granularity_bytes", "enable_mixed_granularity_parts"];
+
+/// Name, type, effect (`*`: works, `+`: accepted without effect, `-`: its default only), default.
 const ALL: &str = include_str!("table_settings.tsv");
 
 /// All settings, by name.
@@ -36,7 +41,7 @@ pub fn all() -> &'static [TableSetting] {
             let mut cells = line.split('\t');
             let mut cell = || cells.next().unwrap_or_default();
             let (name, type_name, effect, default) = (cell(), cell(), cell(), cell());
-            TableSetting { name, type_name, default, accepted: effect == "+" }
+            TableSetting { name, type_name, default, accepted: effect != "-", works: effect == "*" }
         };
         ALL.lines().map(setting).collect()
     })

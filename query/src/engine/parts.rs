@@ -270,6 +270,16 @@ impl ShownParts {
         });
     }
 
+    /// A partition's rows have these [times](Came::times) now, which tells of its part if that is the only one.
+    pub fn timed(&self, tenant: TenantId, table: TableId, partition: &str, times: (i64, i64)) {
+        self.with(tenant, table, |known| {
+            let mut own = known.parts.iter_mut().filter(|p| *p.rows.partition == *partition);
+            if let (Some(only), None) = (own.next(), own.next()) {
+                only.rows.times = Some(times);
+            }
+        });
+    }
+
     /// The partitions have so many rows now.
     pub fn counted(&self, tenant: TenantId, table: TableId, rows: &HashMap<String, u64>) {
         self.with(tenant, table, |known| {

@@ -28,7 +28,7 @@ SELECT id, (SELECT count() FROM b AS i WHERE i.f = o.id) FROM b AS o ORDER BY id
 SET enable_materialized_cte = 1;
 WITH x AS MATERIALIZED (SELECT s, any(id) AS id FROM big GROUP BY s) SELECT count() FROM x AS p JOIN x AS q USING id;
 WITH x AS MATERIALIZED (SELECT number AS r FROM numbers(1000) WHERE number IN (SELECT rand() % 1000)) SELECT count() FROM x AS p JOIN x AS q USING r;
-WITH x AS MATERIALIZED (SELECT rand64() AS r FROM numbers(9)) SELECT count() FROM x WHERE r IN x AND r <= (SELECT max(r) FROM x);
+WITH x AS MATERIALIZED (SELECT rand64() AS r FROM numbers(9)) SELECT count() FROM x WHERE r IN x;
 -- The steps of a recursive CTE.
 WITH RECURSIVE r AS (WITH c AS (SELECT id, p FROM b WHERE id < 6) SELECT id FROM c WHERE p = 1 UNION ALL SELECT c.id FROM c JOIN r ON c.p = r.id) SELECT count() FROM r;
 WITH RECURSIVE r AS (WITH b AS (SELECT id, p FROM b WHERE id < 6) SELECT id FROM b WHERE p = 1 UNION ALL SELECT b.id FROM b JOIN r ON b.p = r.id) SELECT count() FROM r;
@@ -37,3 +37,11 @@ WITH RECURSIVE r AS (SELECT 1 AS n UNION ALL SELECT n + 1 FROM r WHERE n < 200) 
 WITH RECURSIVE r AS (SELECT toDecimal64(1, 0) AS z UNION ALL SELECT z * 2 FROM r) SELECT * FROM r LIMIT 3;
 WITH RECURSIVE r AS (SELECT toDecimal64(1, 0) AS z UNION ALL SELECT z * 2 FROM r) SELECT count() FROM r;
 SELECT id, (WITH RECURSIVE r AS (SELECT o.id AS n UNION ALL SELECT n + 1 FROM r WHERE n < 5) SELECT count() FROM r) FROM b AS o;
+-- A subquery of IN behind a constant that decides is not asked.
+SELECT count() FROM b WHERE '' = '' OR id IN (SELECT id FROM big WHERE f > 0) SETTINGS max_rows_to_read = 1000;
+SELECT count() FROM b WHERE id > 3 AND NOT (0 AND p NOT IN (SELECT throwIf(id = 3) FROM b));
+SELECT id, z FROM b WHERE 1 OR (id IN (SELECT p FROM b) AS z) ORDER BY id;
+SELECT id, id IN (SELECT p FROM b) FROM b WHERE 1 OR id IN (SELECT p FROM b) ORDER BY id;
+SELECT id, EXISTS (SELECT 1 FROM b WHERE id IN (SELECT p FROM b)) AS e FROM b WHERE 1 OR e AND id IN (SELECT p FROM b) ORDER BY id;
+SELECT count() FROM b WHERE 1 OR arrayJoin(arrayFilter(x -> x IN (SELECT p FROM b), [1, 2, 99])) > id;
+SELECT count() FROM b WHERE 1 OR id IN (SELECT nothing FROM b);

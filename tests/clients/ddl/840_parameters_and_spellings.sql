@@ -48,3 +48,4 @@ SELECT * FROM t ORDER BY a;
 DELETE FROM t WHERE a = {n:UInt8};
 SELECT command FROM system.mutations WHERE database = 'ddl' AND table = 't';
 SELECT * FROM t;
+SELECT overlayUTF8('äbc' PLACING 'X' FROM 2), toDateTime(0) + INTERVAL '1.5 hour';

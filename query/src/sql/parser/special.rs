@@ -30,7 +30,8 @@ impl Parser<'_> {
             "SUBSTRING" => self.substring().map(Some),
             "POSITION" => self.attempt(|p| p.position()),
             "TRIM" | "LTRIM" | "RTRIM" => self.trim(&word).map(Some),
-            "OVERLAY" => self.attempt(|p| p.overlay()),
+            "OVERLAY" => self.attempt(|p| p.overlay("overlay")),
+            "OVERLAYUTF8" => self.attempt(|p| p.overlay("overlayUTF8")),
             "DATE_ADD" | "DATEADD" | "TIMESTAMP_ADD" | "TIMESTAMPADD" => self.attempt(|p| p.date_arithmetic("plus")),
             "DATE_SUB" | "DATESUB" | "TIMESTAMP_SUB" | "TIMESTAMPSUB" => self.attempt(|p| p.date_arithmetic("minus")),
             "DATE_DIFF" | "DATEDIFF" | "TIMESTAMP_DIFF" | "TIMESTAMPDIFF" => self.attempt(|p| p.date_diff()),
@@ -98,7 +99,7 @@ impl Parser<'_> {
                 let unit = words.next().and_then(|u| unit_of(u.as_bytes()));
                 let negative = count.starts_with('-');
                 let value = super::literal::number(count.trim_start_matches('-').as_bytes(), negative);
-                let (Some(unit), Some(value @ (Literal::UInt(_) | Literal::Int(_)))) = (unit, value) else {
+                let (Some(unit), Some(value)) = (unit, value) else {
                     return self.expected("interval");
                 };
                 let value = self.literal(value, span)?;
@@ -386,7 +387,7 @@ impl Parser<'_> {
     }
 
     /// `OVERLAY(s PLACING r FROM a [FOR b])`
-    fn overlay(&mut self) -> Parsed<Expr> {
+    fn overlay(&mut self, function: &str) -> Parsed<Expr> {
         let start = self.span();
         self.pos += 2;
         let mut args = vec![self.enclosed_expr()?];
@@ -399,7 +400,7 @@ impl Parser<'_> {
         }
         self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
         let span = self.span_from(start);
-        self.op("overlay", args, span)
+        self.op(function, args, span)
     }
 
     /// `DATE_ADD(unit, n, t)`, `DATE_ADD(t, interval)`

@@ -1,0 +1,13 @@
+CREATE TABLE s (a UInt32 STATISTICS(uniq, basic, tdigest, minmax), b Int8 STATISTICS(tdigest), c Int8) ORDER BY a SETTINGS auto_statistics_types = '';
+SELECT name, statistics FROM system.columns WHERE database = 'ddl' AND table = 's';
+CREATE TABLE m (a UInt32, ts DateTime) PARTITION BY toYYYYMM(ts) ORDER BY a;
+INSERT INTO m VALUES (1, '2024-01-02 00:00:00'), (2, '2024-01-20 00:00:00'), (3, '2024-01-21 00:00:00'), (4, '2024-02-01 00:00:00');
+ALTER TABLE m DELETE WHERE a = 1 SETTINGS mutations_sync = 2;
+SELECT rows, min_time, max_time FROM system.parts WHERE database = 'ddl' AND table = 'm' AND active ORDER BY name;
+CREATE TABLE d (a UInt32, day Date) PARTITION BY toYYYYMM(day) ORDER BY a;
+INSERT INTO d VALUES (1, '2024-01-02'), (2, '2024-01-20');
+ALTER TABLE d DELETE WHERE a = 2 SETTINGS mutations_sync = 2;
+SELECT min_date, max_date FROM system.parts WHERE database = 'ddl' AND table = 'd' AND active;
+CREATE TABLE b AS m ENGINE = Buffer(ddl, m, 1, 1, 1, 1, 1, 1, 1);
+SELECT total_rows, total_bytes FROM system.tables WHERE database = 'ddl' AND name = 'b';
+SELECT name, value, readonly FROM system.replicated_merge_tree_settings WHERE name IN ('index_granularity', 'ttl_only_drop_parts') ORDER BY name;
