@@ -1,16 +1,18 @@
 //! The machine's disk: a folder, reached through the operating system.
 //!
 //! Invariant: every path stays inside the root (components are checked), and a handle opened `durable` has its bytes
-//! on the device when a write returns, whether the file system takes `O_DIRECT` or not.
+//! on the device when a write returns, whether the file system takes `O_DIRECT` or not. A root that is moved or replaced is an I/O
+//! error from then on: open files would stay in one folder, and new ones go to another.
 
 use std::fs;
 use std::io::ErrorKind;
-use std::os::unix::fs::{DirBuilderExt, FileExt, OpenOptionsExt};
+use std::os::unix::fs::{DirBuilderExt, FileExt, MetadataExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Weak};
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use rustix::fs::{AtFlags, FlockOperation, OFlags, StatxFlags};
 use rustix::io::Errno;
 
@@ -25,7 +27,12 @@ const DESCRIPTOR_PAUSE: Duration = Duration::from_millis(20);
 
 /// A folder of the machine's file system.
 pub struct RealDisk {
+    /// Without links, which may come to lead elsewhere.
     root: PathBuf,
+    /// The folder that this was when it was opened.
+    folder: fs::File,
+    /// Files that are open for durable writes, with their inodes, unless this process has removed them.
+    durable: Mutex<Vec<(u64, Weak<RealFile>)>>,
 }
 
 /// Bytes of the file system that a folder is on, full or not; None where the system does not say.
@@ -52,15 +59,39 @@ impl RealDisk {
                 return Err(error(e));
             }
         }
-        Ok(RealDisk { root: root.to_path_buf() })
+        let root = root.canonicalize().map_err(error)?;
+        let folder = options(Open::READ).custom_flags(OFlags::PATH.bits().cast_signed()).open(&root).map_err(error)?;
+        Ok(RealDisk { root, folder, durable: Mutex::default() })
     }
 
     fn path(&self, op: &'static str, path: &str) -> Result<PathBuf> {
+        let place = |found: fs::Metadata| (found.dev(), found.ino());
+        if self.folder.metadata().map(place).ok() != fs::metadata(&self.root).map(place).ok() {
+            return Err(gone(op, &self.root.display().to_string()));
+        }
         let mut full = self.root.clone();
         for part in components(op, path)? {
             full.push(part);
         }
         Ok(full)
+    }
+
+    /// The path of a file that this process is about to remove or replace.
+    fn given_up(&self, op: &'static str, path: &str) -> Result<PathBuf> {
+        let full = self.path(op, path)?;
+        if let Ok(found) = fs::symlink_metadata(&full) {
+            self.durable.lock().retain(|(inode, _)| *inode != found.ino());
+        }
+        Ok(full)
+    }
+
+    /// Fails where a file that takes durable writes has lost its name: they would succeed, and be gone with the process.
+    fn check_names(&self) -> Result<()> {
+        let mut durable = self.durable.lock();
+        durable.retain(|(_, file)| file.strong_count() > 0);
+        let is_nameless = |file: &Arc<RealFile>| file.buffered.metadata().is_ok_and(|found| found.nlink() == 0);
+        let nameless = durable.iter().filter_map(|(_, file)| file.upgrade()).find(is_nameless);
+        nameless.map_or(Ok(()), |file| Err(gone("write", &file.path)))
     }
 
     /// Locks the file that `open` gives, and the root too: a lock file that somebody has removed as stale would be made anew, and
@@ -79,6 +110,11 @@ impl RealDisk {
             Err(e) => Err(DiskError::from_io("lock", path, &e.into())),
         }
     }
+}
+
+fn gone(op: &'static str, path: &str) -> DiskError {
+    let message = "it was moved, removed or replaced while it was in use".to_string();
+    DiskError::Io { op, path: path.to_string(), errno: 0, message }
 }
 
 fn options(how: Open) -> fs::OpenOptions {
@@ -126,16 +162,22 @@ impl Disk for RealDisk {
         };
         let use_direct = AtomicBool::new(direct.is_some());
         let path = path.to_string();
-        Ok(Arc::new(RealFile { buffered, direct, use_direct, durable: how.durable, alignment, path }))
+        let file = Arc::new(RealFile { buffered, direct, use_direct, durable: how.durable, alignment, path });
+        // Some file systems count no links.
+        if let Some(found) = how.durable.then(|| file.buffered.metadata().ok()).flatten().filter(|own| own.nlink() > 0)
+        {
+            self.durable.lock().push((found.ino(), Arc::downgrade(&file)));
+        }
+        Ok(file)
     }
 
     fn rename(&self, from: &str, to: &str) -> Result<()> {
-        fs::rename(self.path("rename", from)?, self.path("rename", to)?)
+        fs::rename(self.path("rename", from)?, self.given_up("rename", to)?)
             .map_err(|e| DiskError::from_io("rename", from, &e))
     }
 
     fn remove(&self, path: &str) -> Result<()> {
-        fs::remove_file(self.path("remove", path)?).map_err(|e| DiskError::from_io("remove", path, &e))
+        fs::remove_file(self.given_up("remove", path)?).map_err(|e| DiskError::from_io("remove", path, &e))
     }
 
     fn remove_dir(&self, path: &str) -> Result<()> {
@@ -178,8 +220,9 @@ impl Disk for RealDisk {
     }
 
     fn free_space(&self) -> Result<u64> {
-        let stat =
-            rustix::fs::statvfs(&self.root).map_err(|e| DiskError::from_io("statvfs", "", &std::io::Error::from(e)))?;
+        self.check_names()?;
+        let stat = rustix::fs::statvfs(self.path("statvfs", "")?)
+            .map_err(|e| DiskError::from_io("statvfs", "", &std::io::Error::from(e)))?;
         Ok(stat.f_bavail.saturating_mul(stat.f_frsize))
     }
 }

@@ -41,6 +41,17 @@ pub struct Retention {
     pub metrics: i64,
 }
 
+impl Retention {
+    /// What the default tables were given last, and the default where they are missing.
+    pub fn noted(catalog: &dyn CatalogView) -> Retention {
+        let of = |def: &TableDef| {
+            let noted = catalog.table(DATABASE, def.name).and_then(|table| table.retention);
+            noted.unwrap_or((def.retention)(&Retention::default()))
+        };
+        Retention { logs: of(&LOGS), traces: of(&TRACES), metrics: of(&GAUGE) }
+    }
+}
+
 impl Default for Retention {
     fn default() -> Self {
         const MONTH: i64 = 30 * 86_400;

@@ -317,6 +317,7 @@ fn create(env: &Env, options: &Options) -> Result<Identity> {
         data_groups: options.data_groups,
     };
     identity.write(env)?;
+    tracing::info!("the data folder was empty: this is a new node");
     Ok(identity)
 }
 

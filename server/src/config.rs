@@ -58,13 +58,13 @@ pub struct ServerArgs {
     /// [default: 128MiB, or that sixteenth]
     #[arg(long, value_name = "SIZE", env = "OLLYSTACK_MEMTABLE")]
     pub memtable: Option<String>,
-    /// How long logs are kept, e.g. `12h`, `30d` [default: 30d]
+    /// How long logs are kept, e.g. `12h`, `30d`; left out, as long as at the last start [default: 30d]
     #[arg(long, value_name = "DURATION", env = "OLLYSTACK_RETENTION_LOGS")]
     pub retention_logs: Option<String>,
-    /// How long traces are kept [default: 30d]
+    /// How long traces are kept; left out, as long as at the last start [default: 30d]
     #[arg(long, value_name = "DURATION", env = "OLLYSTACK_RETENTION_TRACES")]
     pub retention_traces: Option<String>,
-    /// How long metrics are kept [default: 30d]
+    /// How long metrics are kept; left out, as long as at the last start [default: 30d]
     #[arg(long, value_name = "DURATION", env = "OLLYSTACK_RETENTION_METRICS")]
     pub retention_metrics: Option<String>,
 }
@@ -142,7 +142,8 @@ pub struct Config {
     pub memory: u64,
     /// Bytes of a table's memtable before it is flushed.
     pub memtable: u64,
-    pub retention: Retention,
+    /// Seconds for logs, traces and metrics, where they are given.
+    retention: [Option<i64>; 3],
     pub auth: Auth,
 }
 
@@ -159,7 +160,7 @@ impl Config {
             address(flag.as_deref().or(file.as_deref()).unwrap_or(default)).with_context(|| format!("--{key}"))
         };
         let kept = |key: &str, flag: &Option<String>, file: &Option<String>| {
-            seconds(flag.as_deref().or(file.as_deref()).unwrap_or("30d")).with_context(|| format!("--{key}"))
+            flag.as_deref().or(file.as_deref()).map(seconds).transpose().with_context(|| format!("--{key}"))
         };
         let memory = match args.memory.as_ref().or(file.memory.as_ref()) {
             Some(text) => size(text).context("--memory")?,
@@ -220,16 +221,29 @@ impl Config {
             cluster: listen("cluster", &args.cluster, &file.cluster, "off")?,
             memory,
             memtable,
-            retention: Retention {
-                logs: kept("retention-logs", &args.retention_logs, &file.retention_logs)?,
-                traces: kept("retention-traces", &args.retention_traces, &file.retention_traces)?,
-                metrics: kept("retention-metrics", &args.retention_metrics, &file.retention_metrics)?,
-            },
+            retention: [
+                kept("retention-logs", &args.retention_logs, &file.retention_logs)?,
+                kept("retention-traces", &args.retention_traces, &file.retention_traces)?,
+                kept("retention-metrics", &args.retention_metrics, &file.retention_metrics)?,
+            ],
             auth: Auth { users },
         };
+        if config.data.as_os_str().is_empty() || config.data.starts_with("~") {
+            bail!("--data: '{}' is no folder; give its whole path", config.data.display());
+        }
         config.refuse_open_doors()?;
         config.refuse_shared_ports()?;
         Ok(config)
+    }
+
+    /// A retention that is left out stays as it was `before`: one start without its flag would take rows for good.
+    pub fn retention(&self, before: Retention) -> Retention {
+        let [logs, traces, metrics] = self.retention;
+        Retention {
+            logs: logs.unwrap_or(before.logs),
+            traces: traces.unwrap_or(before.traces),
+            metrics: metrics.unwrap_or(before.metrics),
+        }
     }
 
     /// Listeners whose address nobody chose get a free port where theirs is taken (for the demo): their names and the
@@ -406,15 +420,13 @@ fn seconds(text: &str) -> Result<i64> {
 /// Warns of what the environment says in vain.
 ///
 /// # Errors
-/// For a misspelt retention: the default would take its place, and with it rows for good.
+/// For a misspelt retention: a shorter one may take its place, and with it rows for good.
 pub fn check_variables() -> Result<()> {
     const SEE: &str = "which is no variable of OllyStack (see `ollystack server --help`)";
     for name in unknown_variables(std::env::vars_os()) {
         let key = name.trim_start_matches("OLLYSTACK_").to_ascii_lowercase().replace('_', "-");
         if nearest(&key).unwrap_or(&key).starts_with("retention") {
-            bail!(
-                "the environment has {name}, {SEE}; without the retention that it means, rows older than 30 days would go"
-            );
+            bail!("the environment has {name}, {SEE}; without the retention that it means, rows may go too early");
         }
         tracing::warn!("the environment has {name}, {SEE}");
     }

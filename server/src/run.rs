@@ -152,7 +152,8 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         Err(e) if matches!(e.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded) => {}
         made => made.with_context(|| format!("cannot make {}", spill.display()))?,
     }
-    match olly_ingest::ensure_schema(&*node.proposer(), &*node.catalog(), &config.retention).await {
+    let retention = config.retention(olly_ingest::Retention::noted(&*node.catalog()));
+    match olly_ingest::ensure_schema(&*node.proposer(), &*node.catalog(), &retention).await {
         // Reads and what gives space back are served; the tables are made with the first request that fills them.
         Err(e) if e.code == Code::NotEnoughSpace => tracing::warn!(error = %e, "default tables are missing"),
         made => made.map_err(|e| anyhow!("{e}"))?,
@@ -249,7 +250,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         Arc::clone(&otlp_budget),
         Arc::clone(&clock),
         Arc::new(OtlpAuth(config.auth.clone())),
-        olly_ingest::Config { retention: config.retention, ..olly_ingest::Config::default() },
+        olly_ingest::Config { retention, ..olly_ingest::Config::default() },
     );
 
     if let Some(listener) = open(native_door, &mut addresses, print)? {

@@ -10,6 +10,7 @@ use super::common_terms::with_common_keys;
 use super::dependent::reads;
 use super::join::{Way, made};
 use super::marks::unmarked;
+use super::once::{is_closed, is_repeatable};
 use super::{Binder, Outer, Scope, SourceColumn, Target};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind, may_fail};
@@ -269,7 +270,14 @@ impl Binder<'_> {
         let is_no_join = |own: &Attached| self.lift(own.plan.clone(), &own.around, own.found.is_some()).is_err();
         let mut asking = None;
         if attached.iter().any(is_no_join) {
+            if is_closed(&plan) && !is_repeatable(&plan) {
+                // Fewer rows are kept then, and fewer read.
+                plan = self.left_by(plan, condition)?;
+            }
             self.make_repeatable(&mut plan, condition.is_none())?;
+            if self.run.is_some() && !self.is_idle.get() && plan.any_expr(&mut |e| e.has_random()) {
+                return Err(refused("beside random values in PREWHERE, ARRAY JOIN or ON"));
+            }
             asking = Some(self.left_by(plan.clone(), condition)?);
         }
         for subquery in attached {

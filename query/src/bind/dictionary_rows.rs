@@ -1,6 +1,6 @@
 //! The rows of dictionaries: loaded by the first query that needs them, and again when they are too old.
 //!
-//! Invariant: what only checks a definition loads none. Else a migration that makes its tables before it fills the source would leave
+//! What only checks a definition, and asks for no constant key, loads none. Else a migration that makes its tables before it fills the source would leave
 //! an empty dictionary behind.
 
 use super::dictionary::{Dictionary, bad, is_direct, is_of_networks, null_apart};
@@ -16,6 +16,7 @@ use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
 use arrow::array::{ArrayRef, AsArray, UInt32Array, new_empty_array};
 use olly_types::schema::{ColumnDef, TableSchema};
+use olly_types::text::{DateTimeInput, TextOptions, parse_value};
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashSet;
@@ -121,6 +122,27 @@ impl Binder<'_> {
         let took = Duration::from_nanos((env.shared.clock.uptime() - began).max(0) as u64);
         slot.put(Loaded { rows: Arc::clone(&rows), at: self.env.context.now, uptime, took });
         Ok(rows)
+    }
+
+    /// The DEFAULT of an attribute. ClickHouse reads a literal as a text of the attribute's type, of which an empty one says nothing; what
+    /// that refuses is converted here as by CAST.
+    fn attribute_default(&self, column: &ColumnDef, e: &ast::Expr) -> Result<Value> {
+        let (context, ty) = (&self.env.context, &column.ty);
+        let text: Option<&[u8]> = match &e.kind {
+            ast::ExprKind::Literal(ast::Literal::String(text)) => Some(text),
+            ast::ExprKind::Literal(ast::Literal::Null) => Some(b"NULL"),
+            _ => None,
+        };
+        let options = TextOptions { date_time_input: DateTimeInput::Basic, ..TextOptions::clone(&context.formats) };
+        match text {
+            Some(b"") => return Ok(filler(ty)),
+            Some(text) if ty.is_nullable() && text.eq_ignore_ascii_case(b"NULL") => return Ok(Value::Null),
+            Some(text) if let Ok(value) = parse_value(text, ty, &options) => return Ok(value),
+            _ => {}
+        }
+        let named = |e: Error| Error { message: format!("{} (the DEFAULT of {})", e.message, column.name), ..e };
+        let value = cast(self.expr(e, &mut Scope::new(Rc::default()))?, ty, context).map_err(named)?;
+        value.as_literal().cloned().ok_or_else(|| bad(format!("The default of {} is no constant", column.name)))
     }
 
     fn load_dictionary(&self, schema: &TableSchema, made_by: &ast::CreateDictionary) -> Result<KeyedRows> {
@@ -236,10 +258,7 @@ impl Binder<'_> {
         let mut columns = vec![array_of(&found, &Type::UInt8)?];
         for ((c, a), array) in schema.columns.iter().zip(&made_by.attributes).zip(&values) {
             let default = match a.default.as_ref().filter(|_| open(c, a).is_none()) {
-                Some(e) => {
-                    let e = cast(self.expr(e, &mut Scope::new(Rc::default()))?, &c.ty, context)?;
-                    e.as_literal().cloned().ok_or_else(|| bad(format!("The default of {} is no constant", c.name)))?
-                }
+                Some(e) => self.attribute_default(c, e)?,
                 None => filler(&c.ty),
             };
             let default = array_of(&[default], &c.ty)?;

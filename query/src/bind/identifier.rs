@@ -253,6 +253,9 @@ impl Binder<'_> {
                 && !self.borrowed.borrow().iter().any(|(known, _)| std::ptr::eq(*known, *e))
         };
         let alias = s.outer.aliases.get(name).copied().filter(|_| !s.resolving.iter().any(|open| open == name));
+        if alias.is_some() && !s.outer.with.contains_key(name) {
+            self.aliases_taken.set(self.aliases_taken.get() + 1);
+        }
         let with = std::iter::successors(s.outer.with.get(name), |(_, before)| before.with.get(name));
         alias.into_iter().chain(with.map(|(e, _)| *e)).find(is_free)
     }

@@ -95,7 +95,7 @@ use crate::plan::{Bound, ColId, Made, Scan};
 use crate::sql::ast;
 use clause::Clause;
 use olly_types::{Code, ColumnId, Error, Result, Type};
-use std::cell::{Cell, OnceCell, RefCell};
+use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, HashMap};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -192,6 +192,10 @@ pub struct Binder<'a> {
     defines_view: Cell<bool>,
     /// Whether nobody will run what is being bound: its sets may stay empty.
     is_idle: Cell<bool>,
+    /// The rows of MATERIALIZED queries of WITH, by their names and [meanings](Binder::meaning).
+    materialized: RefCell<HashMap<(String, u128), Arc<Made>>>,
+    /// How often a subquery has had, or may have had, the value of an alias in the list of a query around it.
+    aliases_taken: Cell<usize>,
     /// The one shard to read of the table that is being bound, and of that which is bound next.
     shard: RefCell<Option<Rc<shards::OneShard>>>,
     next_shard: RefCell<Option<Rc<shards::OneShard>>>,
@@ -234,6 +238,8 @@ impl<'a> Binder<'a> {
             names_place: Cell::new(false),
             sample: RefCell::default(),
             reads_sets: false,
+            materialized: RefCell::default(),
+            aliases_taken: Cell::new(0),
             shard: RefCell::default(),
             next_shard: RefCell::default(),
             loads: Cell::new(false),
@@ -397,8 +403,8 @@ pub(crate) struct Cte<'q> {
     subqueries: usize,
     /// It is of a WITH RECURSIVE, and may read itself.
     recursive: bool,
-    /// Where all its readers are to get the same rows: those that the first one has made.
-    materialized: Option<Rc<OnceCell<Arc<Made>>>>,
+    /// All its readers are to get the same rows.
+    materialized: bool,
     /// What it means to itself.
     rows: Option<recursive::Rows>,
 }

@@ -4,9 +4,7 @@
 //! of the rows of the step before, until they make none. Invariant: the rows are held of the query's memory; where there are more
 //! steps than max_recursive_cte_evaluation_depth, or a later one fails, the query ends with an error once it has read the rows that there are.
 
-use super::once::is_repeatable;
 use super::{Binder, Cte, Outer, Source, SourceColumn, Target};
-use crate::expr::{Expr, ExprKind};
 use crate::plan::{Bound, Col, Made, Output, Plan};
 use crate::sql::ast;
 use crate::sql::walk::{first_select, for_each_child};
@@ -137,33 +135,6 @@ impl Binder<'_> {
             next = self.typed(step(table(&types, last))?, &types)?;
         }
         Ok(Some(self.made_source(&table(&types, out), alias)))
-    }
-
-    /// The query of a CTE that does not read itself.
-    pub(super) fn of_cte<'q>(&self, cte: &Cte<'q>, outer: &Rc<Outer<'q>>) -> Result<Bound> {
-        let bound = self.query(cte.query, outer)?;
-        // A set does not tell how it was made.
-        let has_set = |e: &Expr| {
-            let mut found = false;
-            e.visit(&mut |part| found |= matches!(part.kind, ExprKind::InSet { .. }));
-            found
-        };
-        let may_differ = |_: &_| !is_repeatable(&bound.plan) || bound.plan.any_expr(&mut |e| has_set(e));
-        let Some(kept) = cte.materialized.as_ref().filter(|_| !self.is_idle.get()).filter(may_differ) else {
-            return Ok(bound);
-        };
-        let columns: Vec<Col> = bound.columns.iter().map(|c| Col { id: self.fresh(), ty: c.ty.clone() }).collect();
-        let rows = match kept.get() {
-            Some(rows) => Arc::clone(rows),
-            None => {
-                let own: Vec<Col> = bound.columns.iter().map(|c| Col { id: c.id, ty: c.ty.clone() }).collect();
-                let refused = || Error::unsupported("a MATERIALIZED query of WITH that has totals or is correlated");
-                let rows = self.made_now(&bound.plan, &own)?.ok_or_else(refused)?;
-                Arc::clone(kept.get_or_init(|| rows))
-            }
-        };
-        let shown = bound.columns.into_iter().zip(&columns).map(|(c, own)| Output { id: own.id, ..c }).collect();
-        Ok(Bound { plan: Plan::Made { columns, rows }, columns: shown, totals: None })
     }
 
     /// The rows of all these queries of a UNION, which see the WITH of `with`.

@@ -128,8 +128,17 @@ impl Binder<'_> {
             return value.clone();
         }
         let outer = correlated_outer(s);
-        let meaning = self.meaning(q, &outer);
-        if let Some(value) = meaning.and_then(|meaning| self.scalars.borrow().get(&meaning).cloned()) {
+        let known = |meaning: Option<u128>| self.scalars.borrow().get(&meaning?).cloned();
+        // Most need no alias of the lists around them, and so have one value wherever they stand: `count() AS count` changes nothing.
+        let mut plain = Outer::clone(&outer);
+        plain.aliases.retain(|name, _| outer.with.contains_key(name));
+        let by_itself = self.meaning_beside(q, &plain, &[]);
+        if let Some(value) = known(by_itself) {
+            return Ok(value);
+        }
+        let (meaning, taken) = (self.meaning(q, &outer), self.aliases_taken.get());
+        if let Some(value) = known(meaning) {
+            self.aliases_taken.set(taken + 1);
             return Ok(value);
         }
         let subquery = self.to_run(true, || self.of_value(q, &outer, s))?;
@@ -139,7 +148,8 @@ impl Binder<'_> {
         reads_no_step(q, &outer)?;
         let value = self.only_row(subquery.bound)?;
         if let Some(meaning) = meaning.filter(|_| subquery.is_closed) {
-            self.scalars.borrow_mut().insert(meaning, value.clone());
+            let key = by_itself.filter(|_| self.aliases_taken.get() == taken).unwrap_or(meaning);
+            self.scalars.borrow_mut().insert(key, value.clone());
         }
         Ok(value)
     }
@@ -249,6 +259,7 @@ impl Binder<'_> {
         // The value of the same subquery is kept under the hash itself.
         let meaning = self.meaning(q, &outer).map(|meaning| !meaning);
         if let Some(value) = meaning.and_then(|meaning| self.scalars.borrow().get(&meaning).cloned()) {
+            self.aliases_taken.set(self.aliases_taken.get() + 1);
             s.exists.push((q, value.as_literal() == Some(&Value::UInt(1))));
             return Ok(value);
         }

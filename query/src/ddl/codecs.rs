@@ -172,7 +172,7 @@ fn applies(name: &str, bare: bool, ty: &Type) -> Result<()> {
     let plain = ty.is_integer() || ty.is_decimal() || ty.is_temporal() || matches!(ty, Type::Wide(_));
     match name {
         "Delta" | "Gorilla" | "DoubleDelta" if bare => {
-            let number = plain || ty.is_float() || ty.is_enum() || matches!(ty, Type::Ipv4);
+            let number = plain || ty.is_float() || ty.is_enum() || matches!(ty, Type::Ipv4 | Type::Time(_));
             match width(ty) {
                 _ if name == "DoubleDelta" && !number => refused("the data type is not numeric"),
                 None => refused("the data type is not of fixed size"),
@@ -181,7 +181,7 @@ fn applies(name: &str, bare: bool, ty: &Type) -> Result<()> {
             }
         }
         "T64" => {
-            let known = plain || ty.is_enum() || matches!(ty, Type::Ipv4);
+            let known = plain || ty.is_enum() || matches!(ty, Type::Ipv4 | Type::Time(_));
             if known && width(ty).is_some_and(|w| w <= 8) {
                 return Ok(());
             }

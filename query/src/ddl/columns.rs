@@ -31,7 +31,10 @@ pub(super) fn declared(env: &Arc<QueryEnv>, list: &[ast::ColumnDef]) -> Result<V
     let (mut out, mut next) = (Vec::new(), 1);
     for c in list {
         let mut own = added(env, c, &mut next, nullable)?;
-        if let ([column], true) = (own.as_mut_slice(), is_null_by_default(c)) {
+        if let [column] = own.as_mut_slice()
+            && is_null_by_default(c)
+            && !column.ty.is_nullable()
+        {
             let ty = column.ty.clone();
             column.ty = if matches!(ty, Type::LowCardinality(_)) { Type::nullable(ty) } else { or_null(ty)? };
         }

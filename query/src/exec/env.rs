@@ -120,9 +120,11 @@ impl QueryEnv {
         }
     }
     /// The same surroundings for the query of a view over rows that are being inserted. To ClickHouse they are one block, which
-    /// no limit cuts.
+    /// no limit cuts, and its query begins when they have come: `now()` is not the start of a long INSERT.
     pub fn of_view(&self, rows: TableRows) -> QueryEnv {
-        QueryEnv { inserted: Some(rows), settings: self.settings.without_overflow(), ..self.beside() }
+        let clock = &self.shared.clock;
+        let context = EvalContext { now: clock.now(), uptime: clock.uptime(), ..self.context.clone() };
+        QueryEnv { inserted: Some(rows), settings: self.settings.without_overflow(), context, ..self.beside() }
     }
     /// The same surroundings without what the session has set, for what must be the same whoever asks: all that stored rows get by
     /// their table's definition.

@@ -6,7 +6,7 @@ use crate::bind::{Binder, cast};
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
 use crate::expr::{Expr, ExprKind, copies, eval, may_fail, metered, repeat};
-use crate::func::{Column, EvalContext, Family, filler};
+use crate::func::{Column, EvalContext, filler};
 use crate::sql::rewrite::expanded;
 use crate::sql::{ParseOptions, parse_expression};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, UInt64Array};
@@ -88,7 +88,7 @@ fn inputs(arrays: &[Option<ArrayRef>]) -> Vec<Column> {
 
 /// The values of a default. Equal calls of random functions are one call, as in ClickHouse: `drawn` has those that were made.
 /// `first`: the number of the first row among all that the statement fills.
-fn default_values(
+pub(super) fn default_values(
     e: &Expr,
     mut columns: Vec<Column>,
     (first, rows): (u64, usize),
@@ -103,10 +103,7 @@ fn default_values(
         ExprKind::Lambda { .. } => Some(x.clone()),
         // What may fail for some rows stays behind the conditions that guard it.
         ExprKind::Call { function, .. }
-            if matches!(function.family, Family::Random | Family::Uuid)
-                && !function.deterministic
-                && (x.columns().is_empty() || !may_fail(x))
-                || counts_rows(x) =>
+            if function.is_random() && (x.columns().is_empty() || !may_fail(x)) || counts_rows(x) =>
         {
             calls.push(x.clone());
             Some(Expr::column(columns.len() + calls.len() - 1, x.ty.clone()))

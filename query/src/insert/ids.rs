@@ -194,7 +194,7 @@ impl BlockId {
     /// `rand()` in the key sends others there each time; `partitions`: the names of those that they may be in. `cut`: which of how many parts of the piece it is, where
     /// defaults have made that too large. Cut in another way, also where a column has another type and so another size, a block is
     /// stored again, and no row is taken for another.
-    pub fn piece(&self, rows: &[u32], partitions: &BTreeSet<String>, nth: usize, cut: (usize, usize)) -> RequestId {
+    pub fn piece(&self, rows: &[u32], partitions: &BTreeSet<&str>, nth: usize, cut: (usize, usize)) -> RequestId {
         let mut h = ContentHasher::default();
         h.field(&self.hash.to_le_bytes());
         h.field(&(nth as u64).to_le_bytes());

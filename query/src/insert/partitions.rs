@@ -75,12 +75,15 @@ impl Touched {
         self.values().map(|values| olly_types::partition::text(&values?)).collect()
     }
 
-    /// Some rows by the numbers of their partitions.
-    pub fn apart(&self, rows: Vec<u32>) -> BTreeMap<usize, Vec<u32>> {
-        let mut apart: BTreeMap<usize, Vec<u32>> = BTreeMap::new();
+    /// Some rows by the [names](Touched::names) of their partitions, in the order of their first rows. Values that differ may have one name, as two NaN have.
+    pub fn apart<'n>(&self, rows: Vec<u32>, names: &'n [String]) -> Vec<(&'n str, Vec<u32>)> {
+        let mut apart: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
         for row in rows {
-            apart.entry(self.of_rows.get(row as usize).map_or(0, |n| *n as usize)).or_default().push(row);
+            let name = self.of_rows.get(row as usize).and_then(|n| names.get(*n as usize));
+            apart.entry(name.map_or("", String::as_str)).or_default().push(row);
         }
+        let mut apart: Vec<_> = apart.into_iter().collect();
+        apart.sort_unstable_by_key(|(_, rows)| rows.first().copied());
         apart
     }
 }

@@ -377,10 +377,7 @@ impl Fields {
 
     /// What is no constant to the binder (rand(), generateUUIDv4(), …), for one row.
     fn evaluated(&self, e: &Expr, ty: &Type) -> Result<Value> {
-        let array = match crate::expr::eval(e, &[], 1, &self.context)? {
-            crate::func::Column::Array(a) | crate::func::Column::Const(a) => a,
-            crate::func::Column::Lambda(_) => return Err(Error::new(Code::LogicalError, "a value is a lambda")),
-        };
+        let array = super::complete::default_values(e, Vec::new(), (0, 1), &self.context, &mut Default::default())?;
         value_at(&array, 0, ty)
     }
 }

@@ -474,6 +474,7 @@ fn section_of(
     }
     // The query's own settings end with it: its rows are written by those of the INSERT.
     let (of_insert, mut env) = (Arc::new(env.of_view(rows.clone())), env.of_view(rows));
+    env.context.clone_from(&of_insert.context);
     env.change_settings(query.settings())?;
     let env = Arc::new(env);
     let (mut bound, place) = with_binder(&env, |b| Ok((b.query(&query, &Rc::default())?, b.fresh())))?;

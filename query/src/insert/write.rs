@@ -105,18 +105,17 @@ fn blocks_of(
     // As in ClickHouse each partition knows its rows of a block, whatever becomes of the others. But views must see them together, and
     // keys that are drawn would bring other rows under the same id.
     let is_apart = names.len() > 1 && !is_followed && block.is_some_and(|block| !block.has_drawn_keys);
-    let mut shares: Vec<(GroupId, Vec<u32>, &[String])> = Vec::new();
+    let mut shares: Vec<(GroupId, Vec<u32>, BTreeSet<&str>)> = Vec::new();
     for (group, picks) in by_group {
         if is_apart {
-            let named = |(n, picks)| (group, picks, names.get(n..=n).unwrap_or_default());
-            shares.extend(partitions.apart(picks).into_iter().map(named));
+            let own = partitions.apart(picks, &names).into_iter();
+            shares.extend(own.map(|(name, picks)| (group, picks, BTreeSet::from([name]))));
         } else {
-            shares.push((group, picks, &names));
+            shares.push((group, picks, names.iter().map(String::as_str).collect()));
         }
     }
     let mut out = Vec::new();
     for (group, picks, names) in shares {
-        let names: BTreeSet<String> = names.iter().cloned().collect();
         let picks = UInt32Array::from(picks);
         let mut stored = Vec::with_capacity(columns.len());
         for (id, array) in columns {

@@ -30,3 +30,9 @@ INSERT INTO uses (k) VALUES ('k');
 SELECT * FROM uses;
 CREATE TABLE filled ENGINE = Memory AS SELECT dictGet('ddl.early', 's', (k, 1)) AS s, (SELECT max(dictGet('ddl.d', 's', k)) FROM ev) AS m FROM uses;
 SELECT * FROM filled;
+-- The DEFAULT of an attribute is a text of its type.
+CREATE TABLE wide (id UInt64, a Nullable(String), b Nullable(String), t DateTime, n UInt32, s String, u String, m Map(String, String), day Date, x Nullable(Int8), ok Bool) ORDER BY id;
+CREATE DICTIONARY texts (id UInt64 DEFAULT '', a Nullable(String) DEFAULT '', b Nullable(String) DEFAULT 'null', t DateTime DEFAULT '0000-00-00 00:00:00', n UInt32 DEFAULT '',
+  s String DEFAULT NULL, u String DEFAULT 'a\\tb''c', m Map(String, String) DEFAULT '{}', day Date DEFAULT '2020-01-02', x Nullable(Int8) DEFAULT NULL, ok Bool DEFAULT 'true')
+  PRIMARY KEY id SOURCE(CLICKHOUSE(TABLE wide)) LAYOUT(HASHED()) LIFETIME(0);
+SELECT dictGet(texts, ('a', 'b', 't', 'n', 's', 'u', 'm', 'day', 'x', 'ok'), 2) AS v;

@@ -27,3 +27,8 @@ SET insert_deduplicate = 0, deduplicate_insert = 'backward_compatible_choice', i
 INSERT INTO o VALUES (1);
 INSERT INTO o VALUES (2);
 SELECT count() FROM o;
+-- Values that differ may have one name.
+SET deduplicate_insert = 'enable';
+CREATE TABLE f (p Float64, v UInt8) ENGINE = ReplacingMergeTree PARTITION BY p ORDER BY v SETTINGS non_replicated_deduplication_window = 100, allow_floating_point_partition_key = 1;
+INSERT INTO f VALUES (nan, 3), (0 / 0, 4);
+SELECT v FROM f ORDER BY v;

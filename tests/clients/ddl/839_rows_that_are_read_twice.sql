@@ -45,3 +45,12 @@ SELECT id, id IN (SELECT p FROM b) FROM b WHERE 1 OR id IN (SELECT p FROM b) ORD
 SELECT id, EXISTS (SELECT 1 FROM b WHERE id IN (SELECT p FROM b)) AS e FROM b WHERE 1 OR e AND id IN (SELECT p FROM b) ORDER BY id;
 SELECT count() FROM b WHERE 1 OR arrayJoin(arrayFilter(x -> x IN (SELECT p FROM b), [1, 2, 99])) > id;
 SELECT count() FROM b WHERE 1 OR id IN (SELECT nothing FROM b);
+SELECT count() FROM (SELECT y.id AS v FROM numbers(1000) AS x ANY LEFT JOIN big AS y ON x.number = y.g) AS o WHERE (SELECT count() FROM b WHERE b.id <= o.v + 20) = 8 SETTINGS max_threads = 4;
+SELECT uniqExact(n) FROM (WITH x AS MATERIALIZED (SELECT rand64() AS n FROM numbers(3)) SELECT n FROM x UNION ALL SELECT n FROM x);
+WITH y AS (WITH x AS MATERIALIZED (SELECT rand64() AS n FROM numbers(3)) SELECT * FROM x) SELECT count() FROM y AS a JOIN y AS c USING n;
+-- Only those rows are made once that the other conditions leave.
+SELECT id, q FROM (SELECT id, intDiv(10, id - 2) AS q, avg(f) AS z FROM b GROUP BY id) AS o WHERE id > 2 AND z > (SELECT avg(f) FROM b WHERE b.id < o.id) ORDER BY id;
+SELECT id FROM (SELECT id, avg(f) AS z FROM big GROUP BY id) AS o WHERE id = 7 AND z > (SELECT avg(f) FROM b WHERE b.id < o.id) SETTINGS max_rows_to_read = 100000;
+SELECT count() FROM numbers(5) AS o ARRAY JOIN [rand()] AS r WHERE (SELECT r + 1) > 0;
+-- ours: beside random values
+SELECT count() > 400 FROM big AS o PREWHERE id < 1000 AND rand() % 2 WHERE (SELECT id + 1) > 0;

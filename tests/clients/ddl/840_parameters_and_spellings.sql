@@ -20,7 +20,8 @@ CREATE DATABASE ddl_other;
 CREATE TABLE ddl_other.t (k UInt8) ENGINE = Memory;
 SHOW TABLES FROM ddl_other LIKE '';
 DROP DATABASE ddl_other;
-CREATE TABLE n (a Int32, c String DEFAULT NULL, l LowCardinality(String) DEFAULT NULL, m Nullable(Int8) DEFAULT NULL) ENGINE = Memory;
+CREATE TABLE n (a Int32, c String DEFAULT NULL, l LowCardinality(String) DEFAULT NULL, m Nullable(Int8) DEFAULT NULL,
+  t SimpleAggregateFunction(anyLast, Nullable(String)) DEFAULT NULL) ENGINE = Memory;
 SHOW CREATE n;
 INSERT INTO n (a) VALUES (1);
 SELECT * FROM n;
@@ -49,3 +50,4 @@ DELETE FROM t WHERE a = {n:UInt8};
 SELECT command FROM system.mutations WHERE database = 'ddl' AND table = 't';
 SELECT * FROM t;
 SELECT overlayUTF8('äbc' PLACING 'X' FROM 2), toDateTime(0) + INTERVAL '1.5 hour';
+CREATE TABLE clock (t Time CODEC(DoubleDelta, ZSTD), u Time64(3) CODEC(T64, ZSTD)) ORDER BY t;

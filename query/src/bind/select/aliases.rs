@@ -38,8 +38,7 @@ impl Binder<'_> {
             let mut next = Outer::clone(&current);
             match item {
                 ast::WithItem::Cte { name, columns, query, materialized, .. } => {
-                    let is_once = *materialized && self.settings().bool_or("enable_materialized_cte", false)?;
-                    let materialized = is_once.then(Rc::default);
+                    let materialized = *materialized && self.settings().bool_or("enable_materialized_cte", false)?;
                     if seen.contains(&name.value.as_str()) {
                         let text = format!("CTE with name {} already exists", name.value);
                         return Err(Error::new(Code::MultipleExpressionsForAlias, text));
