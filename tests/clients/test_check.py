@@ -81,7 +81,7 @@ def test_who_may_not_read_is_told_so(stopped, tmp_path):
     command = [f"/proc/self/fd/{fd}", "check", str(stopped.data)]
     if os.geteuid() == 0:
         options = {"user": NOBODY, "group": NOBODY, "extra_groups": []}
-        for folder in [tmp_path, *tmp_path.parents]:
+        for folder in [stopped.data, tmp_path, *tmp_path.parents]:
             if folder.stat().st_uid == 0 and folder != pathlib.Path("/") and folder != pathlib.Path("/tmp"):
                 os.chmod(folder, folder.stat().st_mode | stat.S_IXOTH | stat.S_IROTH)
     expected = ["LOCK: Permission denied", "cannot be read: groups/1/parts/", "may not look into the folder"]

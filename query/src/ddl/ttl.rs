@@ -15,13 +15,16 @@ use crate::bind::changed::{Partition, is_condition};
 use crate::bind::expiry::{has_passed, has_truly_passed};
 use crate::bind::ttl_groups::Grouping;
 use crate::exec::QueryEnv;
-use crate::expr::{Expr, ExprKind};
+use crate::expr::{Expr, ExprKind, eval, may_fail};
+use crate::func::Column;
 use crate::sql::ast::{self, StatementKind, TtlAction, TtlElement};
 use crate::sql::display::{format_expr, format_storage};
 use crate::sql::name::column_name;
 use crate::sql::rewrite::{columns_read, is_within, rename_column};
 use crate::sql::walk::find_call;
 use crate::sql::{ParseOptions, expression_of, parse_statement};
+use arrow::array::ArrayRef;
+use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, EarlierTtl, TableSchema, Ttl};
 use olly_types::{Code, ColumnId, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -238,6 +241,35 @@ pub(super) fn never_null(env: &Arc<QueryEnv>, t: &TableSchema) -> Result<()> {
         let ty = Binder::new(env, None).standalone(time, &visible)?.ty;
         if ty.is_nullable() {
             return Err(no_time(&ty));
+        }
+    }
+    Ok(())
+}
+
+/// Fails where the time or the condition of a TTL does for these complete rows: stored, they would keep their partition from expiring.
+pub(crate) fn check_rows(env: &QueryEnv, t: &TableSchema, rows: usize, columns: &[(ColumnId, ArrayRef)]) -> Result<()> {
+    let mut written = Vec::new();
+    for text in all(t) {
+        written.extend(elements(text)?.into_iter().flat_map(|e| [Some(e.expr), e.filter]).flatten());
+    }
+    // Most read times alone, and are not worth binding for each INSERT.
+    let is_time = |name: &String| t.column_named(name).is_some_and(|c| c.ty.is_temporal());
+    written.retain(|e| !columns_read(e).iter().all(is_time));
+    if written.is_empty() {
+        return Ok(());
+    }
+    let env = Arc::new(env.as_of_server()?);
+    let (mut names, mut values) = (Vec::new(), Vec::new());
+    for (def, array) in columns.iter().filter_map(|(id, array)| Some((t.column(*id).filter(|c| !c.hidden)?, array))) {
+        names.push((def.name.to_string(), env.context.stored_type(&def.ty)));
+        values.push(Column::Array(Arc::clone(array)));
+    }
+    for e in &written {
+        // What has no meaning over these columns, as an ALIAS, is not the fault of the rows.
+        if let Some(bound) = tried(Binder::new(&env, None).standalone(e, &names))?.filter(may_fail) {
+            let named =
+                |error: Error| Error { message: format!("{} (TTL {})", error.message, format_expr(e)), ..error };
+            eval(&bound, &values, rows, &env.context).map_err(named)?;
         }
     }
     Ok(())

@@ -338,6 +338,7 @@ impl Writer {
         let mut rows = rows;
         check_keys(&self.env, &schema, &columns)?;
         super::fold::check_marks(&self.env, &schema, &columns)?;
+        crate::ddl::check_ttl_of_rows(&self.env, &schema, rows, &columns)?;
         // Views see the rows as they were given.
         if !self.followers.exist() && super::fold::wanted(&self.env, &schema, &columns)? {
             (columns, rows) = super::fold::folded(&self.env, &schema, columns, rows).await?;

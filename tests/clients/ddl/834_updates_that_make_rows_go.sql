@@ -26,3 +26,11 @@ INSERT INTO s VALUES (1, '2020-01-01', NULL, 'since'), (2, NULL, '2020-01-01', '
 CREATE DICTIONARY d (id UInt64, a Date, b Date, v String) PRIMARY KEY id SOURCE(CLICKHOUSE(TABLE s)) LAYOUT(RANGE_HASHED()) RANGE(MIN a MAX b) LIFETIME(0);
 SELECT dictGet(d, 'v', 1, toDate('2100-01-01')), dictGet(d, 'v', 2, toDate('1980-01-01')), dictGet(d, 'v', 2, toDate('2100-01-01'));
 SELECT * FROM d ORDER BY id;
+-- A row for which a TTL fails would keep its partition from expiring.
+CREATE TABLE f (id UInt64, ts String, n String, v UInt8 TTL toDateTime(n)) ORDER BY id TTL parseDateTimeBestEffort(ts) + INTERVAL 1 YEAR WHERE intDiv(1, id) >= 0;
+INSERT INTO f VALUES (1, '', '2090-01-01', 1);
+INSERT INTO f VALUES (0, '2090-01-01', '2090-01-01', 1);
+INSERT INTO f VALUES (1, '2090-01-01', 'x', 1);
+INSERT INTO f VALUES (2, '2020-01-01 00:00:00', '2090-01-01', 1), (3, '2090-01-01 00:00:00', '2090-01-01', 1);
+OPTIMIZE TABLE f FINAL;
+SELECT id FROM f;
