@@ -31,8 +31,8 @@ pub struct RealDisk {
     root: PathBuf,
     /// The folder that this was when it was opened.
     folder: fs::File,
-    /// Files that are open for durable writes, with their inodes, unless this process has removed them.
-    durable: Mutex<Vec<(u64, Weak<RealFile>)>>,
+    /// Files that are open for durable writes, by the paths that this process has given them.
+    durable: Mutex<Vec<(String, Weak<RealFile>)>>,
 }
 
 /// Bytes of the file system that a folder is on, full or not; None where the system does not say.
@@ -59,14 +59,14 @@ impl RealDisk {
                 return Err(error(e));
             }
         }
-        let root = root.canonicalize().map_err(error)?;
+        // A relative path may be all that this user can follow.
+        let root = root.canonicalize().unwrap_or_else(|_| root.to_path_buf());
         let folder = options(Open::READ).custom_flags(OFlags::PATH.bits().cast_signed()).open(&root).map_err(error)?;
         Ok(RealDisk { root, folder, durable: Mutex::default() })
     }
 
     fn path(&self, op: &'static str, path: &str) -> Result<PathBuf> {
-        let place = |found: fs::Metadata| (found.dev(), found.ino());
-        if self.folder.metadata().map(place).ok() != fs::metadata(&self.root).map(place).ok() {
+        if has_left(&self.folder, &self.root) {
             return Err(gone(op, &self.root.display().to_string()));
         }
         let mut full = self.root.clone();
@@ -76,22 +76,19 @@ impl RealDisk {
         Ok(full)
     }
 
-    /// The path of a file that this process is about to remove or replace.
-    fn given_up(&self, op: &'static str, path: &str) -> Result<PathBuf> {
-        let full = self.path(op, path)?;
-        if let Ok(found) = fs::symlink_metadata(&full) {
-            self.durable.lock().retain(|(inode, _)| *inode != found.ino());
-        }
-        Ok(full)
+    /// Takes those out of the watched files that this process is about to rename, remove or replace.
+    fn unwatch(&self, path: &str) -> Vec<Weak<RealFile>> {
+        self.durable.lock().extract_if(.., |(own, _)| own == path).map(|(_, file)| file).collect()
     }
 
-    /// Fails where a file that takes durable writes has lost its name: they would succeed, and be gone with the process.
+    /// Fails where a file that takes durable writes is no longer at its path: they would succeed, and no start would find them.
     fn check_names(&self) -> Result<()> {
         let mut durable = self.durable.lock();
         durable.retain(|(_, file)| file.strong_count() > 0);
-        let is_nameless = |file: &Arc<RealFile>| file.buffered.metadata().is_ok_and(|found| found.nlink() == 0);
-        let nameless = durable.iter().filter_map(|(_, file)| file.upgrade()).find(is_nameless);
-        nameless.map_or(Ok(()), |file| Err(gone("write", &file.path)))
+        let is_lost = |(path, file): &&(String, Weak<RealFile>)| {
+            file.upgrade().is_some_and(|file| has_left(&file.buffered, &self.root.join(path)))
+        };
+        durable.iter().find(is_lost).map_or(Ok(()), |(path, _)| Err(gone("write", path)))
     }
 
     /// Locks the file that `open` gives, and the root too: a lock file that somebody has removed as stale would be made anew, and
@@ -109,6 +106,14 @@ impl RealDisk {
             Err(Errno::WOULDBLOCK) => Err(held()),
             Err(e) => Err(DiskError::from_io("lock", path, &e.into())),
         }
+    }
+}
+
+/// Whether a path leads to something else than an open file, or to nothing. Where the system does not say, it has not.
+fn has_left(file: &fs::File, path: &Path) -> bool {
+    match (file.metadata(), fs::metadata(path)) {
+        (Ok(own), Ok(found)) => (own.dev(), own.ino()) != (found.dev(), found.ino()),
+        (_, found) => found.is_err_and(|e| matches!(e.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory)),
     }
 }
 
@@ -163,21 +168,23 @@ impl Disk for RealDisk {
         let use_direct = AtomicBool::new(direct.is_some());
         let path = path.to_string();
         let file = Arc::new(RealFile { buffered, direct, use_direct, durable: how.durable, alignment, path });
-        // Some file systems count no links.
-        if let Some(found) = how.durable.then(|| file.buffered.metadata().ok()).flatten().filter(|own| own.nlink() > 0)
-        {
-            self.durable.lock().push((found.ino(), Arc::downgrade(&file)));
+        if how.durable {
+            self.durable.lock().push((file.path.clone(), Arc::downgrade(&file)));
         }
         Ok(file)
     }
 
     fn rename(&self, from: &str, to: &str) -> Result<()> {
-        fs::rename(self.path("rename", from)?, self.given_up("rename", to)?)
-            .map_err(|e| DiskError::from_io("rename", from, &e))
+        let (old, new) = (self.path("rename", from)?, self.path("rename", to)?);
+        let (moved, _replaced) = (self.unwatch(from), self.unwatch(to));
+        fs::rename(old, new).map_err(|e| DiskError::from_io("rename", from, &e))?;
+        self.durable.lock().extend(moved.into_iter().map(|file| (to.to_string(), file)));
+        Ok(())
     }
 
     fn remove(&self, path: &str) -> Result<()> {
-        fs::remove_file(self.given_up("remove", path)?).map_err(|e| DiskError::from_io("remove", path, &e))
+        self.unwatch(path);
+        fs::remove_file(self.path("remove", path)?).map_err(|e| DiskError::from_io("remove", path, &e))
     }
 
     fn remove_dir(&self, path: &str) -> Result<()> {

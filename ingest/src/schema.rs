@@ -42,13 +42,18 @@ pub struct Retention {
 }
 
 impl Retention {
-    /// What the default tables were given last, and the default where they are missing.
+    /// What the default tables of each signal were given last, and the default where all of them are missing.
     pub fn noted(catalog: &dyn CatalogView) -> Retention {
-        let of = |def: &TableDef| {
-            let noted = catalog.table(DATABASE, def.name).and_then(|table| table.retention);
-            noted.unwrap_or((def.retention)(&Retention::default()))
+        let of = |tables: &[&TableDef], default: i64| {
+            let noted = tables.iter().filter_map(|def| catalog.table(DATABASE, def.name)?.retention);
+            noted.max().unwrap_or(default)
         };
-        Retention { logs: of(&LOGS), traces: of(&TRACES), metrics: of(&GAUGE) }
+        let ([logs, traces, trace_ids, metrics @ ..], default) = (TABLES, Retention::default());
+        Retention {
+            logs: of(&[logs], default.logs),
+            traces: of(&[traces, trace_ids], default.traces),
+            metrics: of(&metrics, default.metrics),
+        }
     }
 }
 

@@ -386,3 +386,11 @@ def test_what_clickhouse_client_sends_of_its_options(server, db):
         assert client.execute("SELECT count() FROM t") == [(2,)]
         client.execute("USE system")
         assert client.execute("SELECT currentDatabase()") == [("system",)]
+
+
+def test_clickhouse_client_sends_the_rows_of_input_as_blocks_beside_its_text(server, db):
+    """As its source has it under `async_insert`. The driver counts its versions as clickhouse-client does."""
+    db.query("CREATE TABLE t (n UInt8) ENGINE = Memory")
+    with Client("127.0.0.1", server.port("clickhouse-native"), database=db.database, client_name="client") as client:
+        client.execute("INSERT INTO t SELECT n + 1 FROM input('n UInt8') FORMAT CSV 1\n2\n", [(1,), (2,)])
+    assert db.query("SELECT n FROM t") == "2\n3\n"

@@ -210,3 +210,24 @@ def test_a_spill_that_finds_no_folder_says_so(own):
     with pytest.raises(QueryError) as raised:
         server.query("SELECT number FROM numbers(1000000) ORDER BY -number FORMAT Null", max_bytes_before_external_sort=100000)
     assert raised.value.code == 76 and "tmp/" in raised.value.body, raised.value.body
+
+
+@pytest.mark.parametrize("mistake", ['mv "$0" "$0.old" && cp -a "$0.old" "$0"', 'rm "$0"/wal/*', 'mv "$0/wal" "$0/old" && cp -a "$0/old" "$0/wal"',
+                                     'for f in "$0"/wal/*.seg; do cp "$f" "$0/x" && mv "$0/x" "$f"; done'])
+def test_a_node_whose_files_are_taken_away_ends(own, mistake):
+    server = own().start()
+    subprocess.run(["sh", "-c", mistake, str(server.data)])
+    assert server.process.wait(60) == 74, server.tail()
+
+
+def test_a_link_to_the_folder_may_come_to_lead_elsewhere(own, tmp_path):
+    link, folders = tmp_path / "link", [tmp_path / "a", tmp_path / "b"]
+    for folder in folders:
+        folder.mkdir()
+    link.symlink_to(folders[0])
+    server = own(data=link).start()
+    link.unlink()
+    link.symlink_to(folders[1])
+    server.query("INSERT INTO otel_logs (Timestamp) VALUES (now())")
+    server.query("OPTIMIZE TABLE otel_logs FINAL")
+    assert server.stop() == 0 and not list(folders[1].iterdir())

@@ -118,7 +118,7 @@ def asked(server, sql):
     """The answer, and how many rows were read for it."""
     with contextlib.closing(server.client()) as client:
         text = client.query(sql, wait_end_of_query=1)
-        return text, int(json.loads({name.lower(): value for name, value in client.headers.items()}["x-clickhouse-summary"])["read_rows"])
+        return text, int(json.loads(client.headers["x-clickhouse-summary"])["read_rows"])
 
 
 @pytest.fixture(scope="module")

@@ -227,7 +227,7 @@ def test_memory_and_numbers_of_queries(server):
     client = server.client()
     for sql, least in (("SELECT count(DISTINCT number) FROM numbers(1000000) SETTINGS max_threads=1", 1 << 20), ("SET max_threads=2", 0)):
         client.query(sql, wait_end_of_query=1)
-        summary = json.loads({k.lower(): v for k, v in client.headers.items()}["x-clickhouse-summary"])
+        summary = json.loads(client.headers["x-clickhouse-summary"])
         assert int(summary["memory_usage"]) >= least, summary
 
     def counts():

@@ -147,3 +147,17 @@ def test_each_block_is_a_chunk(server, db):
     response = connection.getresponse()
     assert list(iter(response.read1, b"")) == [b"0\n", b"1\n", b"2\n"]
     connection.close()
+
+
+def test_an_error_in_what_is_one_block_to_clickhouse_has_its_status(send):
+    """Clients that do not know the tag of errors in a body would only see a connection that breaks."""
+    status, headers, _ = send("/?", JS, "SELECT throwIf(number = 60000) FROM numbers(65000)")
+    assert (status, headers["X-ClickHouse-Exception-Code"]) == (400, "395")
+    assert json.loads(send("/?", JS, "SELECT number FROM numbers(20000)")[1]["X-ClickHouse-Summary"])["result_rows"] == "20000"
+
+
+@pytest.mark.parametrize("settings", ["", "send_progress_in_http_headers=1&http_headers_progress_interval_ms=10"])
+def test_php_finds_headers_by_their_spelling(send, settings):
+    _, headers, body = send(f"/?{settings}", JS, "SELECT '\\r\\nx-clickhouse-a: b\\r\\n\\r\\n' WHERE NOT sleep(0.1) FORMAT RawBLOB")
+    assert {"X-ClickHouse-Summary", "X-ClickHouse-Query-Id", "X-ClickHouse-Server-Display-Name"} <= set(headers.keys())
+    assert body == b"\r\nx-clickhouse-a: b\r\n\r\n"

@@ -1,5 +1,6 @@
 """Long URLs on the HTTP interface, whose ends are taken out of what hyper reads (`http/long_url.rs`)."""
 import re
+import http.client
 import socket
 
 import pytest
@@ -57,9 +58,9 @@ def test_no_header_becomes_a_part_of_the_url(server):
     """A request that is sent ahead is read in two pieces, of which the second looks like a first line."""
     with socket.create_connection(("127.0.0.1", server.port("clickhouse-http")), timeout=60) as connection:
         connection.sendall(b"GET /?query=select+7 HTTP/1.1\r\n\r\nGET /?query=select+1 HTTP/1.1\r\nReferer: ")
-        heard = b""
-        while not heard.endswith(b"0\r\n\r\n"):
-            heard += connection.recv(4096)
+        first = http.client.HTTPResponse(connection)
+        first.begin()
+        assert first.read() == b"7\n"
         connection.sendall(b"GET /?query=select+1<5,'smuggled' HTTP/1.1\r\nContent-Length: 0\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
         heard = connection.makefile("rb").read()
     assert b" 400 " in heard and b"smuggled" not in heard

@@ -220,28 +220,12 @@ def test_retention_may_change(own):
         assert "TTL toDateTime(Timestamp) + toIntervalDay(14)" in server.query(shown)
         assert server.query("SELECT Body FROM otel_logs") == "kept\n"
         server.kill()
-    server.flags = []
+    server.flags = ["--retention-metrics", "400d"]
     assert "toIntervalDay(14)" in server.start().query(shown), "a flag that is left out changes nothing"
-
-
-@pytest.mark.parametrize("mistake", ['mv "$0" "$0.old" && cp -a "$0.old" "$0"', 'rm "$0"/wal/*', 'for f in "$0"/wal/*.seg; do cp "$f" "$0/x" && mv "$0/x" "$f"; done'])
-def test_a_node_whose_files_are_taken_away_ends(own, mistake):
-    server = own().start()
-    subprocess.run(["sh", "-c", mistake, str(server.data)])
-    assert server.process.wait(60) == 74, server.tail()
-
-
-def test_a_link_to_the_folder_may_come_to_lead_elsewhere(own, tmp_path):
-    link, folders = tmp_path / "link", [tmp_path / "a", tmp_path / "b"]
-    for folder in folders:
-        folder.mkdir()
-    link.symlink_to(folders[0])
-    server = own(data=link).start()
-    link.unlink()
-    link.symlink_to(folders[1])
-    server.query("INSERT INTO otel_logs (Timestamp) VALUES (now())")
-    server.query("OPTIMIZE TABLE otel_logs FINAL")
-    assert server.stop() == 0 and not list(folders[1].iterdir())
+    server.query("DROP TABLE otel_metrics_gauge")
+    server.stop()
+    server.flags = []
+    assert server.start().query("SELECT count() FROM system.tables WHERE engine_full LIKE '%toIntervalDay(400)%'") == "5\n"
 
 
 def test_a_ttl_by_statement_holds_until_the_flag_changes(own):

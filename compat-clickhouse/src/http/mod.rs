@@ -86,7 +86,9 @@ async fn serve_one(socket: TcpStream, peer: SocketAddr, service: Arc<Service>, s
         let (body, fate) = Guarded::new(body, &parts.headers, BODY, true);
         let whole = urls.restore(&mut parts, fate.clone());
         async move {
-            Ok::<Response<Body>, Infallible>(handler::handle(parts, whole, (body, fate), service, peer, wire).await)
+            let answer = handler::handle(parts, whole, (body, fate), service, peer, Arc::clone(&wire)).await;
+            wire.answers();
+            Ok::<Response<Body>, Infallible>(answer)
         }
     };
     let mut builder = hyper::server::conn::http1::Builder::new();

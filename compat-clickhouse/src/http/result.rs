@@ -26,6 +26,11 @@ use tokio::sync::mpsc;
 /// Bytes of a result held back by `wait_end_of_query`, and at most by `buffer_size`; what is larger is streamed.
 const WAIT_BYTES: usize = 64 << 20;
 
+/// ClickHouse's first block has so many rows, where one has far fewer here. Its status waits for that block, and so tells of an error
+/// in it; here too, while the answer has no more than [`FIRST_BLOCK_BYTES`].
+const FIRST_BLOCK_ROWS: u64 = 65_409;
+const FIRST_BLOCK_BYTES: usize = 1 << 20;
+
 /// Room for text that is kept from block to block.
 const KEPT_TEXT: usize = 1 << 20;
 /// How long a client that does not read has for the news that its query has failed; then the connection is cut.
@@ -110,8 +115,11 @@ pub(super) async fn rows(
     };
     let mut early = Piece { bytes: Vec::new(), held: pump.rows.hold_beside() };
     let held_back = if pump.query.p.wait_end_of_query { WAIT_BYTES } else { pump.query.p.buffer_size.min(WAIT_BYTES) };
+    let first_rows = pump.rows.settings.u64_or("max_block_size", FIRST_BLOCK_ROWS)?;
+    let is_first =
+        |early: &Piece| early.bytes.len() < FIRST_BLOCK_BYTES && counters.read_rows.load(Relaxed) < first_rows;
     // Of a format that has no text before its end (Null), status and summary are final.
-    while early.bytes.len() < held_back || !pump.has_text {
+    while early.bytes.len() < held_back || !pump.has_text || is_first(&early) {
         match telling(pump.step(), progress, &wire, || Some(told())).await {
             Ok(Some(piece)) => {
                 early.held.grow(piece.held.bytes()).map_err(Error::from).inspect_err(|e| pump.rows.fail(e))?;

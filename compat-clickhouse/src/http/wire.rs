@@ -1,5 +1,5 @@
-//! A connection's socket under hyper, with four things that hyper has no words for: header lines that go out while a query
-//! still runs, knowing when a body's bytes have left, an end to waiting for a client that does not take its answer, and requests of
+//! A connection's socket under hyper, with five things that hyper has no words for: header lines that go out while a query
+//! still runs, capitals inside of headers' names, knowing when a body's bytes have left, an end to waiting for a client that does not take its answer, and requests of
 //! which some end with their client and others do not.
 //!
 //! Invariant: bytes of ours go out only before the first byte of an answer's head.
@@ -39,6 +39,16 @@ struct Out {
     waiting: Vec<u8>,
     /// The status line went out with the first early line: hyper's own is left out.
     begun: bool,
+    next: Next,
+}
+
+/// What hyper is about to write.
+#[derive(Clone, Copy, PartialEq)]
+enum Next {
+    Head,
+    /// A head behind its status line.
+    Headers,
+    Body,
 }
 
 /// The socket as hyper reads and writes it.
@@ -67,7 +77,7 @@ impl Socket {
 /// Both sides of a connection whose client may take nothing for so long. `urls` sees what is read before hyper does.
 pub fn split(socket: TcpStream, patience: Duration, urls: Option<Arc<LongUrls>>) -> (Socket, Arc<Wire>) {
     let (read, socket) = socket.into_split();
-    let out = Mutex::new(Out { socket, waiting: Vec::new(), begun: false });
+    let out = Mutex::new(Out { socket, waiting: Vec::new(), begun: false, next: Next::Body });
     let wire = Wire {
         flushes: AtomicU64::new(0),
         waker: Default::default(),
@@ -100,6 +110,11 @@ impl Wire {
                 _ => break,
             }
         }
+    }
+
+    /// An answer is about to be given to hyper.
+    pub fn answers(&self) {
+        self.out.lock().next = Next::Head;
     }
 
     /// Says whether the request at hand ends with its client. One that was sent whole and changes something does not.
@@ -147,7 +162,40 @@ impl Wire {
     }
 }
 
+/// The head at the beginning of `bytes`, with ClickHouse's own headers as it spells them: `X-ClickHouse-Query-Id`. PHP's client and
+/// scripts with `grep` find no others.
+fn respelled(bytes: &[u8]) -> Vec<u8> {
+    const OWN: &[u8] = b"X-ClickHouse-";
+    let end = bytes.windows(4).position(|w| w == b"\r\n\r\n").unwrap_or(0);
+    let mut head = bytes.get(..end).unwrap_or_default().to_vec();
+    for line in head.split_mut(|b| *b == b'\n') {
+        let name = line.split_mut(|b| *b == b':').next().and_then(|name| name.split_at_mut_checked(OWN.len()));
+        if let Some((prefix, rest)) = name.filter(|(prefix, _)| prefix.eq_ignore_ascii_case(OWN)) {
+            prefix.copy_from_slice(OWN);
+            rest.split_mut(|b| *b == b'-').filter_map(<[u8]>::first_mut).for_each(u8::make_ascii_uppercase);
+        }
+    }
+    head
+}
+
 impl Out {
+    /// Writes what hyper gives.
+    fn poll_write(&mut self, cx: &mut Context<'_>, pieces: &[io::IoSlice<'_>]) -> Poll<io::Result<usize>> {
+        let mut pieces = pieces.iter().skip_while(|piece| piece.is_empty());
+        let first = pieces.next().map_or(&[][..], |piece| piece);
+        if self.begun {
+            return self.poll_head(cx, first);
+        }
+        // The end of an earlier answer may still stand before it, and must stay as it is.
+        let is_head = self.next == Next::Headers || self.next == Next::Head && first.starts_with(b"HTTP/1.");
+        let head = if is_head { respelled(first) } else { Vec::new() };
+        let own = [&head[..], first.get(head.len()..).unwrap_or_default()].map(io::IoSlice::new);
+        let all: Vec<io::IoSlice<'_>> = own.into_iter().chain(pieces.copied()).collect();
+        let written = ready!(Pin::new(&mut self.socket).poll_write_vectored(cx, &all));
+        self.next = Next::Body;
+        Poll::Ready(written)
+    }
+
     /// Sends the early lines that wait; then what of `bytes`, the beginning of a head, went out with them.
     fn poll_head(&mut self, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
         while !self.waiting.is_empty() {
@@ -158,7 +206,7 @@ impl Out {
             self.waiting.drain(..n);
         }
         // hyper makes a head in one piece.
-        self.begun = false;
+        (self.begun, self.next) = (false, Next::Headers);
         Poll::Ready(Ok(bytes.windows(2).position(|w| w == b"\r\n").map_or(bytes.len(), |at| at + 2)))
     }
 }
@@ -181,13 +229,8 @@ impl AsyncRead for Socket {
 }
 
 impl AsyncWrite for Socket {
-    fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
-        self.wire.whole(cx)?;
-        let polled = {
-            let mut out = self.wire.out.lock();
-            if out.begun { out.poll_head(cx, bytes) } else { Pin::new(&mut out.socket).poll_write(cx, bytes) }
-        };
-        self.patient(polled, cx)
+    fn poll_write(self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
+        self.poll_write_vectored(cx, &[io::IoSlice::new(bytes)])
     }
 
     fn poll_write_vectored(
@@ -196,15 +239,7 @@ impl AsyncWrite for Socket {
         pieces: &[io::IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
         self.wire.whole(cx)?;
-        let polled = {
-            let mut out = self.wire.out.lock();
-            if out.begun {
-                let first = pieces.iter().find(|p| !p.is_empty()).map_or(&[][..], |p| p);
-                out.poll_head(cx, first)
-            } else {
-                Pin::new(&mut out.socket).poll_write_vectored(cx, pieces)
-            }
-        };
+        let polled = self.wire.out.lock().poll_write(cx, pieces);
         self.patient(polled, cx)
     }
 

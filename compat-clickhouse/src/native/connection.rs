@@ -91,6 +91,8 @@ pub struct Connection<I, W> {
     client_name: String,
     /// The client gets texts for the types that 18.16 has not.
     of_18: bool,
+    /// See [`ClientHello::is_official`].
+    is_official: bool,
     /// What the client is told of the query that runs.
     log: QueryLog,
     /// The query's blocks go without LowCardinality (`low_cardinality_allow_in_native_format = 0`).
@@ -116,6 +118,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             revision: REVISION,
             client_name: String::new(),
             of_18: false,
+            is_official: false,
             log: QueryLog::default(),
             plain: false,
             out: Vec::new(),
@@ -283,7 +286,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             hello.version.1,
             hello.revision
         );
-        self.of_18 = hello.knows_types_of_18();
+        (self.of_18, self.is_official) = (hello.knows_types_of_18(), hello.is_official());
         self.client_name = hello.name;
         let service = Arc::clone(&self.service);
         if !hello.database.is_empty()

@@ -43,10 +43,15 @@ impl ClientHello {
         })
     }
 
+    /// Whether it is clickhouse-client. Drivers that take this name count their versions from 1.
+    pub fn is_official(&self) -> bool {
+        self.name == "ClickHouse client" && self.version.0 >= 18
+    }
+
     /// Whether it is a clickhouse-client that knows no more types than Debian's 18.16. The revision alone does not tell: drivers
-    /// stay at old ones and learn new types, and those that take this name count their versions from 1.
+    /// stay at old ones and learn new types.
     pub fn knows_types_of_18(&self) -> bool {
-        self.name == "ClickHouse client" && self.version.0 >= 18 && self.revision < 54_429
+        self.is_official() && self.revision < 54_429
     }
 }
 

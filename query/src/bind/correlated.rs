@@ -276,7 +276,7 @@ impl Binder<'_> {
             }
             self.make_repeatable(&mut plan, condition.is_none())?;
             if self.run.is_some() && !self.is_idle.get() && plan.any_expr(&mut |e| e.has_random()) {
-                return Err(refused("beside random values in PREWHERE, ARRAY JOIN or ON"));
+                return Err(refused("beside random values of PREWHERE, ARRAY JOIN, ON or a subquery WITH TOTALS"));
             }
             asking = Some(self.left_by(plan.clone(), condition)?);
         }

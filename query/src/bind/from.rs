@@ -133,7 +133,7 @@ impl<'a> Binder<'a> {
                         let alias = alias.or_else(|| Some(name.clone()));
                         let inside = outer.inside(name);
                         let bound = match self.to_run(true, || self.recursive(name, cte, &inside, alias.clone())) {
-                            Ok(None) => self.of_cte(name, cte, &inside).and_then(|bound| {
+                            Ok(None) => self.query(cte.query, &inside).and_then(|bound| {
                                 let (plan, mut source) = subquery_source(bound, alias);
                                 rename(&mut source, cte.columns)?;
                                 Ok((plan, source))
@@ -143,6 +143,10 @@ impl<'a> Binder<'a> {
                         };
                         self.settings.replace(here);
                         let (plan, source) = bound?;
+                        // Each reader asks it anew.
+                        if cte.materialized && plan.any_expr(&mut |e| !e.deterministic()) {
+                            return Err(Error::unsupported("a MATERIALIZED query of WITH with random functions"));
+                        }
                         (plan, Source { cte: Some(name.clone()), ..source })
                     }
                     None => {

@@ -240,6 +240,9 @@ impl Binder<'_> {
         if let Some(found) = self.column(names, s)? {
             return s.shown(found).map(Some);
         }
+        if !s.outer.with.contains_key(&whole) {
+            self.asks_aliases();
+        }
         let Some(e) = self.of_query_around(&whole, s).filter(|e| !lambda(e)) else { return Ok(None) };
         // ARRAY JOIN hides it as it does a column, but no alias of the query's own.
         let borrowed = self.borrow(whole, e, s)?;
@@ -253,9 +256,6 @@ impl Binder<'_> {
                 && !self.borrowed.borrow().iter().any(|(known, _)| std::ptr::eq(*known, *e))
         };
         let alias = s.outer.aliases.get(name).copied().filter(|_| !s.resolving.iter().any(|open| open == name));
-        if alias.is_some() && !s.outer.with.contains_key(name) {
-            self.aliases_taken.set(self.aliases_taken.get() + 1);
-        }
         let with = std::iter::successors(s.outer.with.get(name), |(_, before)| before.with.get(name));
         alias.into_iter().chain(with.map(|(e, _)| *e)).find(is_free)
     }
@@ -279,6 +279,7 @@ impl Binder<'_> {
         if bound.as_ref().is_err_and(|missed| matches!(missed.code, Code::UnknownIdentifier | Code::CyclicAliases))
             && let Some(further) = s.outer.renames.get(&std::ptr::from_ref(e)).copied()
         {
+            self.asks_aliases();
             // `e` stays taken meanwhile: what it hides may read the name too (`n + 1 AS n`).
             bound = self.borrow(name, further, s);
         }

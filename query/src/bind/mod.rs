@@ -91,7 +91,7 @@ use crate::engine::Settings;
 use crate::exec::QueryEnv;
 use crate::exec::totals::TotalsBelow;
 use crate::expr::{Expr, KeyedRows};
-use crate::plan::{Bound, ColId, Made, Scan};
+use crate::plan::{Bound, ColId, Scan};
 use crate::sql::ast;
 use clause::Clause;
 use olly_types::{Code, ColumnId, Error, Result, Type};
@@ -192,10 +192,8 @@ pub struct Binder<'a> {
     defines_view: Cell<bool>,
     /// Whether nobody will run what is being bound: its sets may stay empty.
     is_idle: Cell<bool>,
-    /// The rows of MATERIALIZED queries of WITH, by their names and [meanings](Binder::meaning).
-    materialized: RefCell<HashMap<(String, u128), Arc<Made>>>,
-    /// How often a subquery has had, or may have had, the value of an alias in the list of a query around it.
-    aliases_taken: Cell<usize>,
+    /// How often a subquery has looked for a name among the aliases in the lists of the queries around it, or may have.
+    aliases_asked: Cell<usize>,
     /// The one shard to read of the table that is being bound, and of that which is bound next.
     shard: RefCell<Option<Rc<shards::OneShard>>>,
     next_shard: RefCell<Option<Rc<shards::OneShard>>>,
@@ -238,8 +236,7 @@ impl<'a> Binder<'a> {
             names_place: Cell::new(false),
             sample: RefCell::default(),
             reads_sets: false,
-            materialized: RefCell::default(),
-            aliases_taken: Cell::new(0),
+            aliases_asked: Cell::new(0),
             shard: RefCell::default(),
             next_shard: RefCell::default(),
             loads: Cell::new(false),

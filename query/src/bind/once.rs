@@ -4,13 +4,11 @@
 //! Invariant: such rows are held of the query's memory.
 
 use super::dependent::reads;
-use super::{Binder, Cte, Outer, marks};
-use crate::expr::{Expr, ExprKind};
+use super::{Binder, marks};
 use crate::plan::{AggCall, Bound, Col, ColId, Join, Made, Output, Plan};
+use olly_types::Result;
 use olly_types::batch::value_bytes;
-use olly_types::{Error, Result};
 use std::collections::BTreeSet;
-use std::rc::Rc;
 use std::sync::Arc;
 
 /// Whether a plan gives the same rows each time, in whatever order its threads bring them.
@@ -38,10 +36,6 @@ fn is_exact(call: &AggCall) -> bool {
     }
 }
 
-fn has_set(e: &Expr) -> bool {
-    matches!(e.kind, ExprKind::InSet { .. }) || e.children().iter().any(has_set)
-}
-
 impl Binder<'_> {
     /// The rows of a plan as they are now; None where it cannot be run by itself, or need not.
     fn made_now(&self, plan: &Plan, columns: &[Col]) -> Result<Option<Arc<Made>>> {
@@ -60,30 +54,6 @@ impl Binder<'_> {
             Ok(true)
         })?;
         Ok(Some(Arc::new(made)))
-    }
-
-    /// The query of a CTE that does not read itself. All readers of a MATERIALIZED one get the same rows.
-    pub(super) fn of_cte<'q>(&self, name: &str, cte: &Cte<'q>, outer: &Rc<Outer<'q>>) -> Result<Bound> {
-        let bound = self.query(cte.query, outer)?;
-        // A set does not tell how it was made.
-        let may_differ = || !is_repeatable(&bound.plan) || bound.plan.any_expr(&mut has_set);
-        if !cte.materialized || self.is_idle.get() || !may_differ() {
-            return Ok(bound);
-        }
-        let refused = || Error::unsupported("a MATERIALIZED query of WITH that has totals, or reads rows around it");
-        let key = (name.to_string(), self.meaning_beside(cte.query, outer, &[]).ok_or_else(refused)?);
-        let known = self.materialized.borrow().get(&key).cloned();
-        let rows = match known {
-            Some(rows) => rows,
-            None => {
-                let own: Vec<Col> = bound.columns.iter().map(|c| Col { id: c.id, ty: c.ty.clone() }).collect();
-                self.made_now(&bound.plan, &own)?.ok_or_else(refused)?
-            }
-        };
-        self.materialized.borrow_mut().insert(key, Arc::clone(&rows));
-        let shown: Vec<Output> = bound.columns.into_iter().map(|c| Output { id: self.fresh(), ..c }).collect();
-        let columns = shown.iter().map(|c| Col { id: c.id, ty: c.ty.clone() }).collect();
-        Ok(Bound { plan: Plan::Made { columns, rows }, columns: shown, totals: None })
     }
 
     /// Whether a plan reads columns of a query around the one that is being bound.

@@ -132,13 +132,14 @@ impl Binder<'_> {
         // Most need no alias of the lists around them, and so have one value wherever they stand: `count() AS count` changes nothing.
         let mut plain = Outer::clone(&outer);
         plain.aliases.retain(|name, _| outer.with.contains_key(name));
-        let by_itself = self.meaning_beside(q, &plain, &[]);
+        // Turned, it is not the key of the same text where that has looked for aliases and found none.
+        let by_itself = self.meaning_beside(q, &plain, &[]).map(|meaning| meaning.rotate_left(1));
         if let Some(value) = known(by_itself) {
             return Ok(value);
         }
-        let (meaning, taken) = (self.meaning(q, &outer), self.aliases_taken.get());
+        let (meaning, asked) = (self.meaning(q, &outer), self.aliases_asked.get());
         if let Some(value) = known(meaning) {
-            self.aliases_taken.set(taken + 1);
+            self.asks_aliases();
             return Ok(value);
         }
         let subquery = self.to_run(true, || self.of_value(q, &outer, s))?;
@@ -148,10 +149,15 @@ impl Binder<'_> {
         reads_no_step(q, &outer)?;
         let value = self.only_row(subquery.bound)?;
         if let Some(meaning) = meaning.filter(|_| subquery.is_closed) {
-            let key = by_itself.filter(|_| self.aliases_taken.get() == taken).unwrap_or(meaning);
+            let key = by_itself.filter(|_| self.aliases_asked.get() == asked).unwrap_or(meaning);
             self.scalars.borrow_mut().insert(key, value.clone());
         }
         Ok(value)
+    }
+
+    /// The values of the subqueries that are being bound may depend on the aliases around them.
+    pub(super) fn asks_aliases(&self) {
+        self.aliases_asked.set(self.aliases_asked.get() + 1);
     }
 
     /// Binds a scalar subquery or that of EXISTS. One that is asked by itself reads the inserted rows of the table that a
@@ -259,7 +265,7 @@ impl Binder<'_> {
         // The value of the same subquery is kept under the hash itself.
         let meaning = self.meaning(q, &outer).map(|meaning| !meaning);
         if let Some(value) = meaning.and_then(|meaning| self.scalars.borrow().get(&meaning).cloned()) {
-            self.aliases_taken.set(self.aliases_taken.get() + 1);
+            self.asks_aliases();
             s.exists.push((q, value.as_literal() == Some(&Value::UInt(1))));
             return Ok(value);
         }

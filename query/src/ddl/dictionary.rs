@@ -113,6 +113,12 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     check_lifetime(&made)?;
     let is_end = |c: &ColumnDef| made.range.iter().any(|(least, most)| *c.name == least.value || *c.name == most.value);
     columns.iter().filter(|c| !is_end(c)).try_for_each(|c| check_type(&c.ty))?;
+    if let [least, most] = columns.iter().filter(|c| is_end(c)).collect::<Vec<_>>().as_slice()
+        && !least.ty.base().equals_but_for_zones(most.ty.base())
+    {
+        let text = format!("The ends of a dictionary's RANGE must have one type, not {} and {}", least.ty, most.ty);
+        return Err(Error::new(Code::BadArguments, text));
+    }
     let comment = text_of(&made.comment);
     let schema = TableSchema {
         uuid,
@@ -295,9 +301,14 @@ fn source(env: &Arc<QueryEnv>, d: &ast::CreateDictionary, database: &str) -> Res
             let mut out = String::from("SELECT ");
             for (i, a) in d.attributes.iter().enumerate() {
                 out.push_str(if i > 0 { ", " } else { "" });
-                if let Some(e) = &a.expression {
-                    out.push_str(&format_bare(e));
-                    out.push_str(" AS ");
+                match a.expression.as_ref().map(|e| (e, &e.kind)) {
+                    // As in the files in which dictionaries were declared first, a text is the expression's.
+                    Some((_, ast::ExprKind::Literal(ast::Literal::String(text)))) if text.is_empty() => {}
+                    Some((_, ast::ExprKind::Literal(ast::Literal::String(text)))) => {
+                        out.push_str(&format!("{} AS ", String::from_utf8_lossy(text)));
+                    }
+                    Some((e, _)) => out.push_str(&format!("{} AS ", format_bare(e))),
+                    None => {}
                 }
                 quote_ident(&mut out, &a.name.value);
             }

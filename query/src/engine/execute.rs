@@ -141,6 +141,7 @@ pub(super) fn context_of(shared: &Shared, session: &Session, now: UnixNanos) -> 
     EvalContext {
         time_zone: Arc::clone(&shared.facts.time_zone),
         now,
+        began: now,
         seed: rand::random(),
         database: session.database(),
         user: Arc::clone(&session.tenant.user),

@@ -430,6 +430,7 @@ pub(crate) fn empty_context() -> crate::func::EvalContext {
     crate::func::EvalContext {
         time_zone: "UTC".into(),
         now: UnixNanos(0),
+        began: UnixNanos(0),
         seed: 0,
         database: "".into(),
         user: "".into(),

@@ -297,6 +297,8 @@ pub struct EvalContext {
     pub time_zone: Arc<str>,
     /// Start of the query: `now()` is this for the whole query.
     pub now: UnixNanos,
+    /// Start of the statement, which is earlier for the query of a materialized view.
+    pub began: UnixNanos,
     /// Seed of this query's random functions.
     pub seed: u64,
     pub database: Arc<str>,

@@ -139,7 +139,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Start of the query.",
         examples: &["SELECT initialQueryStartTime() > toDateTime(0)"],
         infer: |_| Ok(Type::DateTime(None)),
-        eval: |c| Ok(array(vec![c.context.now.0.div_euclid(1_000_000_000) as u32; c.rows])),
+        eval: |c| Ok(array(vec![c.context.began.0.div_euclid(1_000_000_000) as u32; c.rows])),
         ..FACT
     },
     Function {

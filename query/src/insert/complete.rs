@@ -16,8 +16,8 @@ use olly_types::batch::{Batch, to_carrier};
 use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, Engine, TableSchema};
 use olly_types::value::array_of;
 use olly_types::{Code, ColumnId, Error, Result, Type, Value};
-use std::collections::HashMap;
 use std::collections::hash_map::Entry;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -293,6 +293,20 @@ impl Completer {
         stored.filter_map(|(def, array)| Some((def.id, array?))).collect()
     }
 
+    /// The positions of some columns, and of all that constraints and the defaults of `open` ones among these read. An EPHEMERAL or
+    /// ALIAS column that nobody needs is not computed: it may fail.
+    fn read_by(&self, first: impl Fn(&ColumnDef) -> bool, is_open: impl Fn(usize) -> bool) -> HashSet<usize> {
+        let own = self.schema.columns.iter().enumerate().filter(|(_, def)| first(def)).map(|(i, _)| i);
+        let mut next: Vec<usize> = own.chain(self.constraints.iter().flat_map(|(_, e)| e.columns())).collect();
+        let mut all = HashSet::new();
+        while let Some(i) = next.pop() {
+            if all.insert(i) && is_open(i) {
+                next.extend(self.expressions.get(i).into_iter().flatten().flat_map(Expr::columns));
+            }
+        }
+        all
+    }
+
     /// Gives the `wanted` columns, by position, their defaults: where they have no array, and in the rows of their mask.
     fn fill(
         &self,
@@ -302,14 +316,11 @@ impl Completer {
         mut masks: Vec<Option<BooleanArray>>,
         wanted: impl Fn(&ColumnDef) -> bool,
     ) -> Result<()> {
-        let is_made = |(i, def): &(usize, &ColumnDef)| {
-            let read = def.default_kind == DefaultKind::Ephemeral || matches!(self.expressions.get(*i), Some(Some(_)));
-            wanted(def) && (def.is_stored() || read)
-        };
-        let made = || self.schema.columns.iter().enumerate().filter(is_made);
-        // However few bytes the rows came in, each takes the whole width of what it omits.
         let is_open =
             |i: usize| arrays.get(i).is_some_and(Option::is_none) || masks.get(i).is_some_and(Option::is_some);
+        let needed = self.read_by(|def| wanted(def) && def.is_stored(), is_open);
+        let made = || self.schema.columns.iter().enumerate().filter(|(i, def)| wanted(def) && needed.contains(i));
+        // However few bytes the rows came in, each takes the whole width of what it omits.
         let each: usize = made().filter(|(i, _)| is_open(*i)).map(|(_, def)| copies::of_default(&def.ty)).sum();
         let _held = env.memory.reserve(rows.saturating_mul(each) as u64)?;
         let first = self.filled.fetch_add(rows as u64, Ordering::Relaxed);

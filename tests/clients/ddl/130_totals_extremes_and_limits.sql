@@ -100,6 +100,7 @@ WITH q AS (SELECT 1 AS x) SELECT q.x, r.x + 1, q.* FROM q AS r;
 WITH q AS (SELECT number AS x FROM numbers(2)) SELECT q.x FROM q AS a, q AS b ORDER BY a.x, b.x;
 WITH p AS (SELECT * FROM s), q AS (SELECT * FROM n) SELECT p.k, p.v, q.k, q.name FROM p AS a, q AS b ORDER BY p.v;
 WITH q AS MATERIALIZED (SELECT number AS x FROM numbers(2)) SELECT * FROM q AS a, q AS b ORDER BY ALL SETTINGS enable_materialized_cte = 1;
+-- ours: a MATERIALIZED query of WITH with random functions
 WITH q AS MATERIALIZED (SELECT rand() AS x) SELECT a.x = b.x FROM q AS a, q AS b SETTINGS enable_materialized_cte = 1;
 
 -- Sizes that the items of ARRAY JOIN have not are those of the array.

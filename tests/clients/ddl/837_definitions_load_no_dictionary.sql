@@ -36,3 +36,11 @@ CREATE DICTIONARY texts (id UInt64 DEFAULT '', a Nullable(String) DEFAULT '', b 
   s String DEFAULT NULL, u String DEFAULT 'a\\tb''c', m Map(String, String) DEFAULT '{}', day Date DEFAULT '2020-01-02', x Nullable(Int8) DEFAULT NULL, ok Bool DEFAULT 'true')
   PRIMARY KEY id SOURCE(CLICKHOUSE(TABLE wide)) LAYOUT(HASHED()) LIFETIME(0);
 SELECT dictGet(texts, ('a', 'b', 't', 'n', 's', 'u', 'm', 'day', 'x', 'ok'), 2) AS v;
+CREATE DICTIONARY computed (k UInt64, u String EXPRESSION 'upper(s)', n UInt64 EXPRESSION 'k * 10', s String EXPRESSION '') PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(HASHED()) LIFETIME(0);
+SELECT dictGet(computed, ('u', 'n', 's'), 1) AS v;
+CREATE DICTIONARY uneven (id UInt64, day Date, t DateTime, s String) PRIMARY KEY id SOURCE(CLICKHOUSE(TABLE wide)) LAYOUT(RANGE_HASHED()) RANGE(MIN day MAX t) LIFETIME(0);
+-- What only a default reads is not computed for rows that need none.
+CREATE TABLE given (s String, e UInt8 EPHEMERAL toUInt8(s), n UInt8 DEFAULT e, a UInt8 ALIAS toUInt8(s), m UInt8 DEFAULT a) ORDER BY s;
+INSERT INTO given VALUES ('x', 1, 2);
+INSERT INTO given (s) VALUES ('7');
+SELECT * FROM given ORDER BY s;

@@ -25,10 +25,6 @@ SELECT (SELECT count() FROM b AS i WHERE i.id > o.id - 0) + (SELECT count() FROM
 SELECT count() FROM b AS o WHERE EXISTS (SELECT 1 FROM b AS i WHERE i.dc = o.f);
 SELECT count() FROM b AS o WHERE EXISTS (SELECT 1 FROM b AS i WHERE i.id = o.f AND i.s = o.s);
 SELECT id, (SELECT count() FROM b AS i WHERE i.f = o.id) FROM b AS o ORDER BY id;
-SET enable_materialized_cte = 1;
-WITH x AS MATERIALIZED (SELECT s, any(id) AS id FROM big GROUP BY s) SELECT count() FROM x AS p JOIN x AS q USING id;
-WITH x AS MATERIALIZED (SELECT number AS r FROM numbers(1000) WHERE number IN (SELECT rand() % 1000)) SELECT count() FROM x AS p JOIN x AS q USING r;
-WITH x AS MATERIALIZED (SELECT rand64() AS r FROM numbers(9)) SELECT count() FROM x WHERE r IN x;
 -- The steps of a recursive CTE.
 WITH RECURSIVE r AS (WITH c AS (SELECT id, p FROM b WHERE id < 6) SELECT id FROM c WHERE p = 1 UNION ALL SELECT c.id FROM c JOIN r ON c.p = r.id) SELECT count() FROM r;
 WITH RECURSIVE r AS (WITH b AS (SELECT id, p FROM b WHERE id < 6) SELECT id FROM b WHERE p = 1 UNION ALL SELECT b.id FROM b JOIN r ON b.p = r.id) SELECT count() FROM r;
@@ -46,8 +42,6 @@ SELECT id, EXISTS (SELECT 1 FROM b WHERE id IN (SELECT p FROM b)) AS e FROM b WH
 SELECT count() FROM b WHERE 1 OR arrayJoin(arrayFilter(x -> x IN (SELECT p FROM b), [1, 2, 99])) > id;
 SELECT count() FROM b WHERE 1 OR id IN (SELECT nothing FROM b);
 SELECT count() FROM (SELECT y.id AS v FROM numbers(1000) AS x ANY LEFT JOIN big AS y ON x.number = y.g) AS o WHERE (SELECT count() FROM b WHERE b.id <= o.v + 20) = 8 SETTINGS max_threads = 4;
-SELECT uniqExact(n) FROM (WITH x AS MATERIALIZED (SELECT rand64() AS n FROM numbers(3)) SELECT n FROM x UNION ALL SELECT n FROM x);
-WITH y AS (WITH x AS MATERIALIZED (SELECT rand64() AS n FROM numbers(3)) SELECT * FROM x) SELECT count() FROM y AS a JOIN y AS c USING n;
 -- Only those rows are made once that the other conditions leave.
 SELECT id, q FROM (SELECT id, intDiv(10, id - 2) AS q, avg(f) AS z FROM b GROUP BY id) AS o WHERE id > 2 AND z > (SELECT avg(f) FROM b WHERE b.id < o.id) ORDER BY id;
 SELECT id FROM (SELECT id, avg(f) AS z FROM big GROUP BY id) AS o WHERE id = 7 AND z > (SELECT avg(f) FROM b WHERE b.id < o.id) SETTINGS max_rows_to_read = 100000;

@@ -7,6 +7,8 @@ WITH (SELECT rand64() % 1000000) AS w SELECT count() FROM (SELECT w + number AS 
 -- Unless it needs them.
 SELECT * FROM (SELECT 1 AS a, (SELECT a + 1) AS r UNION ALL SELECT 5 AS a, (SELECT a + 1) AS r) ORDER BY a;
 SELECT * FROM (SELECT 1 AS a, (SELECT a + 1) AS q, (SELECT (SELECT a + 1) * 2) AS r UNION ALL SELECT 5 AS a, (SELECT a + 1) AS q, (SELECT (SELECT a + 1) * 2) AS r) ORDER BY a;
+SELECT * FROM (SELECT 1 AS a, (SELECT x AS a FROM (SELECT a AS x)) AS r UNION ALL SELECT 5 AS a, (SELECT x AS a FROM (SELECT a AS x)) AS r) ORDER BY a;
+SELECT * FROM (SELECT 1 AS k, (SELECT toYear(today) > 2020) AS r UNION ALL SELECT toYear(toDate('2019-01-01') AS today), (SELECT toYear(today) > 2020)) ORDER BY k;
 CREATE TABLE vv (b UInt32) ENGINE = Memory;
 INSERT INTO vv VALUES (rand() - rand()), (CASE rand() % 2 WHEN 0 THEN 0 WHEN 1 THEN 0 ELSE 9 END);
 SELECT max(b) FROM vv;

@@ -190,7 +190,7 @@ class Http:
     def receive(self):
         response = self.connection.getresponse()
         answer = response.read()
-        self.headers = dict(response.getheaders())
+        self.headers = {name.lower(): value for name, value in response.getheaders()}
         if response.status != 200:
             raise QueryError(response.status, answer.decode("utf-8", "replace"))
         return answer

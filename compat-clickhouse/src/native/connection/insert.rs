@@ -20,7 +20,9 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let (counters, memory) = (Arc::clone(&sink.counters), Arc::clone(sink.memory()));
         let started = self.service.backend.uptime();
         let inline = sink.inline.clone().and_then(|r| sql.get(r)).filter(|b| !b.trim_ascii().is_empty());
-        if let Some(data) = inline {
+        // clickhouse-client sends the rows of `input()` as blocks, also where it has left them in the text (under `async_insert`).
+        let follows = sink.table.is_none() && self.is_official;
+        if let Some(data) = inline.filter(|_| !follows) {
             let read = self.inline(&mut sink, data).await;
             match sink.end(read).await {
                 Ok((rows, bytes)) => {
