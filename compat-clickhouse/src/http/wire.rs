@@ -1,6 +1,6 @@
-//! A connection's socket under hyper, with five things that hyper has no words for: header lines that go out while a query
-//! still runs, capitals inside of headers' names, knowing when a body's bytes have left, an end to waiting for a client that does not take its answer, and requests of
-//! which some end with their client and others do not.
+//! A connection's socket under hyper, with five things that hyper has no words for: header lines that go out while a query still
+//! runs, capitals inside of headers' names, knowing when a body's bytes have left, an end to waiting for a client that does not take
+//! its answer, and requests of which some end with their client and others do not.
 //!
 //! Invariant: bytes of ours go out only before the first byte of an answer's head.
 

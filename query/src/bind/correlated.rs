@@ -263,8 +263,8 @@ impl Binder<'_> {
         Ok(())
     }
 
-    /// The rows with what their subqueries have for them. `condition`: that of a WHERE or PREWHERE which they are a part of; without
-    /// one all clauses are bound.
+    /// The rows with what their subqueries have for them. `condition`: what these rows must meet afterwards, while later clauses are
+    /// still to be bound; None once all are.
     pub(super) fn join_subqueries(&self, mut plan: Plan, condition: Option<&Expr>, s: &mut Scope<'_>) -> Result<Plan> {
         let attached = std::mem::take(&mut s.attached);
         let is_no_join = |own: &Attached| self.lift(own.plan.clone(), &own.around, own.found.is_some()).is_err();
@@ -321,7 +321,8 @@ impl Binder<'_> {
     /// The rows that a condition leaves as far as it asks no subquery.
     fn left_by(&self, rows: Plan, condition: Option<&Expr>) -> Result<Plan> {
         let Some(condition) = condition.map(unmarked) else { return Ok(rows) };
-        let is_known = |e: &&Expr| has_all(&rows, e) && e.deterministic() && !e.depends_on_order() && !may_fail(e);
+        let is_known =
+            |e: &&Expr| rows.has_all(&e.columns()) && e.deterministic() && !e.depends_on_order() && !may_fail(e);
         let terms: Vec<Expr> = condition.operands("and").into_iter().filter(is_known).cloned().collect();
         if terms.is_empty() {
             return Ok(rows);
@@ -451,16 +452,10 @@ impl Binder<'_> {
     }
 }
 
-/// Whether a plan has all columns that an expression reads.
-fn has_all(plan: &Plan, e: &Expr) -> bool {
-    let columns = plan.columns();
-    e.columns().iter().all(|id| columns.iter().any(|c| c.id == *id))
-}
-
 /// Rows for [`Binder::by_values`], and those that ask: as they were `before` any subquery was joined, if they have what this one reads.
 /// Else each subquery would double the plan.
 fn with_asking(plan: Plan, before: Option<&Plan>, reads: &[(ColId, Expr)]) -> (Plan, Plan) {
-    let asking = before.filter(|rows| reads.iter().all(|(_, e)| has_all(rows, e))).unwrap_or(&plan).clone();
+    let asking = before.filter(|rows| reads.iter().all(|(_, e)| rows.has_all(&e.columns()))).unwrap_or(&plan).clone();
     (plan, asking)
 }
 

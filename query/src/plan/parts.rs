@@ -1,6 +1,6 @@
 //! What an operator is made of.
 
-use super::Plan;
+use super::{ColId, Plan};
 use crate::expr::Expr;
 
 impl Plan {
@@ -30,6 +30,12 @@ impl Plan {
             Plan::SetOperation { left, right, .. } | Plan::Join { left, right, .. } => vec![left, right],
             Plan::Union { inputs, .. } => inputs.iter().collect(),
         }
+    }
+
+    /// Whether its rows have all these columns.
+    pub fn has_all(&self, read: &[ColId]) -> bool {
+        let columns = self.columns();
+        read.iter().all(|id| columns.iter().any(|c| c.id == *id))
     }
 
     /// Whether this operator, or one below it, is such a one.

@@ -181,15 +181,10 @@ fn has_any(source: &Source, read: &[ColId]) -> bool {
     source.columns.iter().any(|c| matches!(c.target, Target::Column(id) if read.contains(&id)))
 }
 
-fn has_all(plan: &Plan, read: &[ColId]) -> bool {
-    let columns = plan.columns();
-    read.iter().all(|id| columns.iter().any(|c| c.id == *id))
-}
-
 /// Of the plan of a FROM with joins, that of the one which has these columns.
 fn table_with<'p>(plan: &'p mut Plan, read: &[ColId]) -> Result<&'p mut Plan> {
     let is_above = match &*plan {
-        Plan::Filter { input, .. } | Plan::Extend { input, .. } | Plan::ArrayJoin { input, .. } => has_all(input, read),
+        Plan::Filter { input, .. } | Plan::Extend { input, .. } | Plan::ArrayJoin { input, .. } => input.has_all(read),
         other => matches!(other, Plan::Join { .. }),
     };
     if !is_above {
@@ -199,7 +194,7 @@ fn table_with<'p>(plan: &'p mut Plan, read: &[ColId]) -> Result<&'p mut Plan> {
         Plan::Filter { input, .. } | Plan::Extend { input, .. } | Plan::ArrayJoin { input, .. } => {
             table_with(input, read)
         }
-        Plan::Join { left, right, .. } => match [left, right].into_iter().find(|side| has_all(side, read)) {
+        Plan::Join { left, right, .. } => match [left, right].into_iter().find(|side| side.has_all(read)) {
             Some(side) => table_with(side, read),
             None => {
                 Err(Error::new(Code::IllegalPrewhere, "Invalid column in PREWHERE. Expected columns from single table"))
@@ -227,11 +222,11 @@ fn is_folded(plan: &Plan, read: &[ColId]) -> bool {
         Plan::Filter { input, .. } | Plan::ArrayJoin { input, .. } | Plan::Extend { input, .. } => {
             is_folded(input, read)
         }
-        Plan::Fold { input, .. } => has_all(input, read),
+        Plan::Fold { input, .. } => input.has_all(read),
         // Sums and states: unlike a query's results they keep the numbers of the columns that they are made of.
         Plan::Project { input, exprs } => grouped(input).is_some_and(|rows| {
             let columns = rows.columns();
-            exprs.iter().all(|(made, _)| columns.iter().any(|c| c.id == made.id)) && has_all(rows, read)
+            exprs.iter().all(|(made, _)| columns.iter().any(|c| c.id == made.id)) && rows.has_all(read)
         }),
         _ => false,
     }
@@ -267,7 +262,7 @@ fn before_final(plan: Plan, condition: Expr) -> Result<Plan> {
             Plan::Extend { input: before_final(*input, with(&condition, &exprs))?.into(), exprs }
         }
         Plan::Filter { input, predicate } => Plan::Filter { input: before_final(*input, condition)?.into(), predicate },
-        Plan::ArrayJoin { input, arrays, lengths } if has_all(&input, &condition.columns()) => {
+        Plan::ArrayJoin { input, arrays, lengths } if input.has_all(&condition.columns()) => {
             Plan::ArrayJoin { input: before_final(*input, condition)?.into(), arrays, lengths }
         }
         other => filter(other, condition, "PREWHERE")?,
