@@ -194,7 +194,7 @@ async fn errors_have_statuses_and_codes() {
 #[tokio::test]
 async fn an_error_in_the_middle_is_tagged() {
     let s = start(&[("a", "UInt8")]).await;
-    let (head, body) = post(&s, "/", "", b"SELECT broken").await;
+    let (head, body) = post(&s, "/?max_block_size=2", "", b"SELECT broken").await;
     assert!(head.starts_with("http/1.1 200"));
     let at = head.find("x-clickhouse-exception-tag: ").unwrap() + 28;
     let tag = head.get(at..at + 16).unwrap();
@@ -204,8 +204,11 @@ async fn an_error_in_the_middle_is_tagged() {
     let (text, length) = message.rsplit_once('\n').unwrap();
     assert!(text.starts_with("Code: 395. DB::Exception: "), "{text}");
     assert_eq!(length.parse::<usize>().unwrap(), text.len() + 1);
-    let (head, body) = post(&s, "/?wait_end_of_query=1", "", b"SELECT broken").await;
-    assert!(head.starts_with("http/1.1 400") && body.starts_with("Code: 395."), "{head}");
+    // In the first block, and where the client waits for the end, it has a status of its own.
+    for target in ["/", "/?max_block_size=2&wait_end_of_query=1"] {
+        let (head, body) = post(&s, target, "", b"SELECT broken").await;
+        assert!(head.starts_with("http/1.1 400") && body.starts_with("Code: 395."), "{target}: {head}");
+    }
 }
 
 #[tokio::test]
@@ -296,7 +299,8 @@ async fn sessions_are_locked_and_reused() {
         assert!(head.starts_with("http/1.1 200"));
     }
     let mut socket = TcpStream::connect(("127.0.0.1", s.http)).await.unwrap();
-    socket.write_all(b"GET /?query=SELECT+endless&session_id=x HTTP/1.1\r\nHost: x\r\n\r\n").await.unwrap();
+    let request = b"GET /?query=SELECT+endless&session_id=x&max_block_size=2 HTTP/1.1\r\nHost: x\r\n\r\n";
+    socket.write_all(request).await.unwrap();
     let mut some = [0; 16];
     socket.read_exact(&mut some).await.unwrap();
     let (head, body) = get(&s, "/?query=SELECT+1&session_id=x", "").await;
