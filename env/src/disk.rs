@@ -149,6 +149,9 @@ pub trait Disk: Send + Sync {
     /// Takes a lock of an existing lock file that keeps those of [`Disk::lock`] out, and is kept out by them. Needs no right to
     /// write, and writes nothing.
     fn lock_to_read(&self, path: &str) -> Result<Box<dyn LockGuard>>;
+    /// Takes the exclusive lock of a folder, which links or mounts may make a part of other roots too. Holds nothing of one that is
+    /// missing, or whose file system locks no folders.
+    fn lock_folder(&self, path: &str) -> Result<Box<dyn LockGuard>>;
     /// Bytes that can still be written by this process. An I/O error where somebody else has moved, removed or replaced a file that is open
     /// for durable writes: who asks often hears of that.
     fn free_space(&self) -> Result<u64>;

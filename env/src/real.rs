@@ -94,18 +94,22 @@ impl RealDisk {
     /// Locks the file that `open` gives, and the root too: a lock file that somebody has removed as stale would be made anew, and
     /// let a second writer in.
     fn locked(&self, path: &str, open: &fs::OpenOptions, how: FlockOperation) -> Result<Box<dyn LockGuard>> {
-        let held = || DiskError::Locked { path: path.to_string() };
-        // Not all file systems lock folders (NFS), and one may be entered without being read.
-        let root = fs::File::open(&self.root).ok();
-        if root.as_ref().is_some_and(|root| rustix::fs::flock(root, how) == Err(Errno::WOULDBLOCK)) {
-            return Err(held());
-        }
+        let root = locked_folder(&self.root, path, how)?;
         let file = open.open(self.path("lock", path)?).map_err(|e| DiskError::from_io("lock", path, &e))?;
         match rustix::fs::flock(&file, how) {
-            Ok(()) => Ok(Box::new(RealLock { _file: file, _root: root })),
-            Err(Errno::WOULDBLOCK) => Err(held()),
+            Ok(()) => Ok(Box::new(RealLock { _file: Some(file), _folder: root })),
+            Err(Errno::WOULDBLOCK) => Err(DiskError::Locked { path: path.to_string() }),
             Err(e) => Err(DiskError::from_io("lock", path, &e.into())),
         }
+    }
+}
+
+/// The folder, open and locked as far as that goes: not all file systems lock folders (NFS), and one may be entered without being read.
+/// `named`: what the error calls the lock.
+fn locked_folder(folder: &Path, named: &str, how: FlockOperation) -> Result<Option<fs::File>> {
+    match fs::File::open(folder).ok() {
+        Some(open) if rustix::fs::flock(&open, how) == Err(Errno::WOULDBLOCK) => Err(DiskError::Locked { path: named.to_string() }),
+        open => Ok(open),
     }
 }
 
@@ -226,6 +230,11 @@ impl Disk for RealDisk {
         self.locked(path, &options(Open::READ), FlockOperation::NonBlockingLockShared)
     }
 
+    fn lock_folder(&self, path: &str) -> Result<Box<dyn LockGuard>> {
+        let folder = locked_folder(&self.path("lock", path)?, path, FlockOperation::NonBlockingLockExclusive)?;
+        Ok(Box::new(RealLock { _file: None, _folder: folder }))
+    }
+
     fn free_space(&self) -> Result<u64> {
         self.check_names()?;
         let stat = rustix::fs::statvfs(self.path("statvfs", "")?)
@@ -236,8 +245,8 @@ impl Disk for RealDisk {
 
 /// Keeps the descriptors, and with them the lock.
 struct RealLock {
-    _file: fs::File,
-    _root: Option<fs::File>,
+    _file: Option<fs::File>,
+    _folder: Option<fs::File>,
 }
 
 impl LockGuard for RealLock {}

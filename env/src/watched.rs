@@ -78,6 +78,10 @@ impl Disk for Watched {
         self.inner.lock_to_read(path)
     }
 
+    fn lock_folder(&self, path: &str) -> Result<Box<dyn LockGuard>> {
+        self.inner.lock_folder(path)
+    }
+
     fn free_space(&self) -> Result<u64> {
         tell(&self.heard, self.inner.free_space())
     }

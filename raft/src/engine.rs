@@ -91,7 +91,7 @@ pub(crate) struct Engine {
     pub(crate) stopped: Arc<StoppedMerges>,
     /// None until the driver has first looked at the clock.
     pub(crate) leaps: Mutex<Option<Leaps>>,
-    _lock: Box<dyn olly_env::disk::LockGuard>,
+    _locks: Vec<Box<dyn olly_env::disk::LockGuard>>,
 }
 
 fn wal_error(e: &WalError) -> Error {
@@ -105,7 +105,9 @@ fn wal_error(e: &WalError) -> Error {
 impl Engine {
     /// Opens or creates the folder and starts its groups; they have recovered after [`Engine::recover`].
     pub(crate) async fn open(env: &Env, setup: Setup, poison: Poison) -> Result<Engine> {
-        let lock = env.disk.lock("LOCK").map_err(|e| disk_error(&e))?;
+        // A copy of the folder that kept its links has a LOCK of its own, and the same log.
+        let locks = [env.disk.lock("LOCK"), env.disk.lock_folder("wal"), env.disk.lock_folder("groups")];
+        let locks = locks.into_iter().collect::<olly_env::Result<Vec<_>>>().map_err(|e| disk_error(&e))?;
         let known = Identity::read(env)?;
         if known.is_none() {
             identity::check_new(env)?;
@@ -164,7 +166,7 @@ impl Engine {
             rewrite_room: RewriteRoom::default(),
             lone,
             leaps: Mutex::default(),
-            _lock: lock,
+            _locks: locks,
         })
     }
 

@@ -1,10 +1,12 @@
 """What the query log, the summary and the metrics say of statements that are refused, fail or change tables."""
 import json
 import uuid
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
 from lib.server import QueryError
+from lib.wait import ENDLESS, running, until
 from test_system_tables import exported
 
 
@@ -30,6 +32,20 @@ def test_the_log_has_the_error_that_the_client_got(db, sql, body, settings, code
     db.query("CREATE TABLE t (n UInt8) ORDER BY n")
     kind = "ExceptionWhileProcessing" if began else "ExceptionBeforeStart"
     assert logged(db, "exception_code, type", sql, body, **settings) == [code, code, kind]
+
+
+def test_a_running_query_has_its_start_and_does_not_find_itself(db, server):
+    name = str(uuid.uuid4())
+    told = f"SELECT query_start_time_microseconds, type FROM system.query_log WHERE query_id = '{name}' ORDER BY type"
+    with ThreadPoolExecutor() as pool:
+        endless = pool.submit(server.client().query, ENDLESS, query_id=name, max_execution_time=60)
+        until(lambda: running(server, name))
+        before = db.rows(told)
+        db.query(f"KILL QUERY WHERE query_id = '{name}' SYNC")
+        assert endless.exception().code == 394
+    [[started, kind]] = before
+    assert kind == "QueryStart" and db.rows(told) == [[started, "QueryStart"], [started, "ExceptionWhileProcessing"]]
+    assert db.query("SELECT count() FROM system.query_log WHERE query_id = currentQueryID()") == "0\n"
 
 
 def test_the_log_tells_who_has_changed_a_table(db):

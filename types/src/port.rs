@@ -27,6 +27,12 @@ pub trait Clock: Send + Sync {
     }
 }
 
+impl std::fmt::Debug for dyn Clock {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Clock")
+    }
+}
+
 /// The cluster's metadata as this node sees it: everything acknowledged before the call is in it.
 pub trait CatalogView: Send + Sync {
     fn databases(&self) -> Vec<Arc<Database>>;

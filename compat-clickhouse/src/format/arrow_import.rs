@@ -155,11 +155,13 @@ impl<'a> Import<'a> {
         Ok((ty, Arc::new(MapArray::try_new(entries, offsets, pairs, None, false).map_err(bad)?)))
     }
 
-    /// Where a struct is NULL its fields are, unless a Nullable tuple is wanted.
+    /// Where a struct is NULL its fields are. The tuple is NULL too where a Nullable one is wanted, and where any is wanted of Arrow:
+    /// ClickHouse has the tuple's default for that, and converts the defaults of the fields of Parquet alone.
     fn tuple(&mut self, array: &ArrayRef, fields: &Fields, wanted: Option<&Type>) -> Result<(Type, ArrayRef)> {
         let nulls = array.nulls().filter(|nulls| nulls.null_count() > 0);
-        let kept = nulls.filter(|_| wanted.is_some_and(Type::is_nullable)).cloned();
         let to = if let Some(Type::Tuple(to)) = wanted.map(|ty| ty.base().carried()) { &**to } else { &[] };
+        let is_kept = wanted.is_some_and(Type::is_nullable) || self.is_arrow && self.is_whole && !to.is_empty();
+        let kept = nulls.filter(|_| is_kept).cloned();
         let rules = self.reading.rules;
         if rules.any_case {
             check_cases(fields.iter().map(|field| field.name().as_str()))?;

@@ -4,13 +4,14 @@ use super::{Table, Tables, date, flag, s, seconds, u};
 use crate::native::REVISION;
 use crate::service::version_of;
 use olly_query::engine::{
-    ClientInfo, HttpMethod, Phase, QueryCounters, QueryRecord, SystemContext, Used, UsedNames, write_path,
+    ClientInfo, HttpMethod, Phase, ProcessInfo, QueryCounters, QueryRecord, SystemContext, Used, UsedNames, write_path,
 };
 use olly_query::settings::{Effect, Tier};
 use olly_query::sql::{error_without_secrets, without_secrets};
 use olly_types::{Error, Result, Value};
 use std::collections::BTreeSet;
 use std::net::{IpAddr, SocketAddr};
+use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
 
 pub(super) const TABLES: &[Table] = &[
@@ -276,8 +277,18 @@ fn query_log(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         }
         row
     };
+    // In this order: a query is recorded before it leaves the list, so none is missed in between.
+    let running = cx.engine.processes.list(cx.session.tenant.tenant);
     let records = t.log.of(cx.session.tenant.tenant);
-    Ok(records.iter().flat_map(|r| happened(r).into_iter().map(|event| row(r, event)).collect::<Vec<_>>()).collect())
+    let mut rows: Vec<_> = records.iter().flat_map(|r| happened(r).into_iter().map(|event| row(r, event))).collect();
+    // In ClickHouse a query does not find itself either: its start is not flushed yet.
+    for r in running.into_iter().filter(|p| *p.query_id != *cx.query_id).map(ProcessInfo::into_record) {
+        let has_ended = records.iter().any(|ended| Arc::ptr_eq(&ended.counters, &r.counters));
+        if !has_ended && super::log::wanted(&r) && happened(&r).contains(&1) {
+            rows.push(row(&r, 1));
+        }
+    }
+    Ok(rows)
 }
 
 fn list<T: AsRef<str>>(names: impl IntoIterator<Item = T>) -> Value {

@@ -122,7 +122,7 @@ fn drawn(id: &str) -> f64 {
 }
 
 /// Whether the query's settings let it be recorded.
-fn wanted(r: &QueryRecord) -> bool {
+pub(super) fn wanted(r: &QueryRecord) -> bool {
     let setting = |name: &str| r.settings.iter().find(|(n, _)| n == name).map(|(_, value)| value.as_str());
     let number = |name: &str| setting(name).and_then(|value| value.parse::<f64>().ok());
     let errors_alone = setting("log_queries_min_type").is_some_and(|least| least.starts_with("EXCEPTION"));

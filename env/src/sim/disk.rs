@@ -338,6 +338,11 @@ impl Disk for SimDisk {
     /// One holder here, of either kind.
     fn lock_to_read(&self, path: &str) -> Result<Box<dyn LockGuard>> {
         drop(self.open(path, Open::READ)?);
+        self.lock_folder(path)
+    }
+
+    /// Of the name, whatever it stands for.
+    fn lock_folder(&self, path: &str) -> Result<Box<dyn LockGuard>> {
         let mut state = self.state.lock();
         if !state.locks.insert(path.to_string()) {
             return Err(DiskError::Locked { path: path.to_string() });

@@ -142,6 +142,9 @@ impl Disk for Gated {
     fn lock_to_read(&self, path: &str) -> Result<Box<dyn LockGuard>> {
         self.disk.lock_to_read(path)
     }
+    fn lock_folder(&self, path: &str) -> Result<Box<dyn LockGuard>> {
+        self.disk.lock_folder(path)
+    }
     fn free_space(&self) -> Result<u64> {
         self.disk.free_space()
     }

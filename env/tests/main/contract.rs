@@ -92,6 +92,18 @@ fn one_holder_has_the_lock() {
 }
 
 #[test]
+fn one_holder_has_a_folder() {
+    with_both(|d| {
+        drop(d.lock_folder("wal").unwrap());
+        d.create_dir_all("wal").unwrap();
+        let held = d.lock_folder("wal").unwrap();
+        assert_eq!(d.lock_folder("wal").err(), Some(DiskError::Locked { path: "wal".to_string() }));
+        drop(held);
+        drop(d.lock_folder("wal").unwrap());
+    });
+}
+
+#[test]
 fn durable_handles_write_aligned_blocks() {
     with_both(|d| {
         d.open("f", Open::CREATE).unwrap().write_at(0, &[0; 16384]).unwrap();

@@ -7,8 +7,10 @@ use super::behind::readable;
 use super::star::Item;
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast};
 use crate::bind::Clause;
-use crate::ddl::{identifies_rows, reads_column};
-use crate::expr::Expr;
+use crate::ddl::{fallible_terms_of_ttl, identifies_rows, reads_column};
+use crate::expr::{Expr, may_fail};
+use crate::sql::display::format_expr;
+use olly_types::error::tried;
 use crate::insert::nested_of;
 use crate::plan::{Bound, Col, Output, Plan, Scan};
 use crate::sql::ast;
@@ -206,7 +208,8 @@ impl Binder<'_> {
             );
             return Err(Error::new(Code::CannotUpdateColumn, text));
         }
-        if !made.is_empty() {
+        let ttls = ttls_over(&schema, updates.iter().map(|(id, _)| *id).chain(made.iter().map(|def| def.id)))?;
+        if !made.is_empty() || !ttls.is_empty() {
             // What columns stand for that rows from before do not have, or that have expired.
             for (i, def) in readable(&schema).enumerate().filter(|(_, c)| c.is_stored() && c.is_read_by_expression()) {
                 if !updates.iter().any(|(id, _)| *id == def.id) {
@@ -230,6 +233,12 @@ impl Binder<'_> {
             plan = Plan::Extend { input: plan.into(), exprs: more };
             shown.insert(def.id, col.clone());
             stored.insert(def.id, col);
+        }
+        for text in &ttls {
+            if let Some(term) = tried(self.made(&schema, &shown, text))?.filter(may_fail) {
+                let computed = super::call::typed_call("__computed", vec![term], Type::UInt8, context)?;
+                plan = super::select::filter(plan, computed, "TTL")?;
+            }
         }
         let ids: Vec<ColumnId> = schema.stored_columns().map(|c| c.id).collect();
         let columns = outputs([&place].into_iter().chain(ids.iter().filter_map(|id| stored.get(id))));
@@ -413,6 +422,13 @@ impl Binder<'_> {
         list.push((col.clone(), value));
         col
     }
+}
+
+/// The texts of those terms of the table's TTLs that new values of these columns may make fail.
+fn ttls_over(schema: &TableSchema, changed: impl Iterator<Item = ColumnId>) -> Result<Vec<String>> {
+    let changed: Vec<&ColumnDef> = changed.filter_map(|id| schema.column(id)).collect();
+    let texts = fallible_terms_of_ttl(schema)?.into_iter().map(|term| format_expr(&term));
+    Ok(texts.filter(|text| changed.iter().any(|c| reads_column(&schema.columns, text, c))).collect())
 }
 
 /// MATERIALIZED columns that an update of others changes, each behind those that it reads. Those that read an EPHEMERAL column keep

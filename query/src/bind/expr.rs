@@ -285,10 +285,11 @@ impl<'a> Binder<'a> {
             args = s.as_constants(&args, context)?.unwrap_or(args);
         }
         let again = if s.constants.is_empty() { Vec::new() } else { args.clone() };
-        or_signed(self, f, args, s, call).or_else(|e| match s.as_constants(&again, context)? {
+        let bound = or_signed(self, f, args, s, call).or_else(|e| match s.as_constants(&again, context)? {
             Some(args) => tried(call(args))?.ok_or(e),
             None => Err(e),
-        })
+        })?;
+        Ok(self.in_blocks(bound, s))
     }
 
     /// By the setting `cast_keep_nullable` the result of a CAST may be NULL where its argument may. The call, where it becomes

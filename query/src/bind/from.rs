@@ -41,7 +41,8 @@ impl<'a> Binder<'a> {
             cte_names_differ(from, &s.outer)?;
             using_names_differ(from)?;
         }
-        let (mut plan, source) = self.numbering(&from.first, s, |s| self.table_in(&from.first, s))?;
+        let first = |s: &mut Scope<'q>| self.numbering(&from.first, s, |s| self.table_in(&from.first, s));
+        let (mut plan, source) = self.with_block_size(s, first)?;
         s.sources.push(if from.rest.is_empty() { source } else { identified(&from.first, source, &s.outer) });
         for element in &from.rest {
             self.count_step(s.items.len())?;

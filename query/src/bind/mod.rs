@@ -8,6 +8,7 @@ mod aggregate_parameters;
 mod array_join;
 mod array_operators;
 mod behind;
+pub(crate) mod block_size;
 mod call;
 mod case;
 pub(crate) mod changed;
@@ -142,6 +143,8 @@ pub struct Binder<'a> {
     unions: Cell<usize>,
     /// How many subqueries have their numbers before those in the query of FROM that is bound next.
     numbered: Cell<usize>,
+    /// Rows of a block of the SELECT that was bound last (see `block_size.rs`).
+    given_block: Cell<Option<usize>>,
     work: Work,
     /// Values of the parameters of a view that is bound; None: the query's own are meant.
     given: RefCell<Option<Rc<HashMap<String, String>>>>,
@@ -218,6 +221,7 @@ impl<'a> Binder<'a> {
             answers: Cell::new(false),
             unions: Cell::new(0),
             numbered: Cell::new(0),
+            given_block: Cell::new(None),
             work: Work::default(),
             given: RefCell::default(),
             sets: RefCell::default(),

@@ -67,6 +67,17 @@ fn has(source: &super::Source, names: &[&str]) -> bool {
     })
 }
 
+impl Scope<'_> {
+    /// Whether a name of the source `t` that begins with this word keeps its table: ClickHouse asks no further whether an alias or a column of
+    /// another table may be meant (`service.team` beside `service.name`). Stored views know their columns without that.
+    pub(super) fn begins_like_another(&self, t: usize, word: &str) -> bool {
+        let begins = |c: &super::SourceColumn| c.name.split('.').next() == Some(word);
+        let has_it = |(o, other): (usize, &super::Source)| o != t && other.columns.iter().any(begins);
+        let is_second = t > 0 || self.sources.len() > 2;
+        !self.is_stored && (self.aliases.contains_key(word) || is_second && self.sources.iter().enumerate().any(has_it))
+    }
+}
+
 impl crate::sql::Namer for Names<'_, '_> {
     fn identifier(&mut self, parts: &[ast::Ident]) -> String {
         let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
@@ -80,7 +91,11 @@ impl crate::sql::Namer for Names<'_, '_> {
             && !rest.is_empty()
         {
             let table = source.alias.as_deref().or(source.name.as_ref().map(|(_, n)| &**n));
-            if self.scope.aliases.contains_key(&rest.join(".")) {
+            let is_taken = |bare: &[&str]| {
+                self.scope.aliases.contains_key(&bare.join("."))
+                    || bare.first().is_some_and(|word| self.scope.begins_like_another(0, word))
+            };
+            if is_taken(rest) {
                 // The bare name means something else.
                 return names.join(".");
             }
@@ -88,8 +103,8 @@ impl crate::sql::Namer for Names<'_, '_> {
                 return rest.join(".");
             }
             if source.is_in_database(&names) {
-                let bare = rest.get(1..).unwrap_or_default().join(".");
-                return if self.scope.aliases.contains_key(&bare) { self.qualified(&names, 0) } else { bare };
+                let bare = rest.get(1..).unwrap_or_default();
+                return if is_taken(bare) { self.qualified(&names, 0) } else { bare.join(".") };
             }
         }
         if self.scope.sources.len() > 1 && names.len() > 1 {
@@ -107,7 +122,8 @@ impl crate::sql::Namer for Names<'_, '_> {
                     continue;
                 }
                 let others = || self.scope.sources.iter().enumerate().filter(|(o, _)| *o != t);
-                let taken = (t > 0 || self.scope.sources.len() > 2) && others().any(|(_, other)| has(other, rest));
+                let taken = (t > 0 || self.scope.sources.len() > 2) && others().any(|(_, other)| has(other, rest))
+                    || rest.first().is_some_and(|word| self.scope.begins_like_another(t, word));
                 let rest = rest.join(".");
                 // The table's name may mean both sides of a key of USING.
                 let table = names.get(usize::from(in_database)).copied();

@@ -3,11 +3,12 @@
 use crate::sql::ast;
 use olly_types::{Code, Error, Result};
 
-/// The number that an expression is, if it is no more than that.
+/// The number that an expression is, if it is no more than that. To ClickHouse `true` is 1 here too.
 pub(super) fn position(e: &ast::Expr) -> Option<i64> {
     match &e.kind {
         ast::ExprKind::Literal(ast::Literal::UInt(n)) => Some(i64::try_from(*n).unwrap_or(i64::MAX)),
         ast::ExprKind::Literal(ast::Literal::Int(n)) => Some(*n),
+        ast::ExprKind::Literal(ast::Literal::Bool(yes)) => Some(i64::from(*yes)),
         _ => None,
     }
 }

@@ -19,6 +19,8 @@ pub(crate) struct Scope<'q> {
     pub is_named_pair: bool,
     /// It has more than two, so that the first join prefers none of its own for a name either.
     pub joins_several: bool,
+    /// Rows of a block of the first of them, where that is a query (see `block_size.rs`).
+    pub read_block: Option<usize>,
     /// What the names of USING stand for.
     pub merged: HashMap<String, join::Merged>,
     /// Columns (table, place) that a join has given another type, or computed below it.
@@ -137,6 +139,7 @@ impl<'q> Scope<'q> {
             is_named_pair: false,
             joins_several: false,
             merged: HashMap::new(),
+            read_block: None,
             changed: HashMap::new(),
             nulls: HashMap::new(),
             constants: HashMap::new(),

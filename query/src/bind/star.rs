@@ -410,6 +410,7 @@ impl<'a> Binder<'a> {
             .enumerate()
             .any(|(t, source)| t != table && source.columns.iter().any(|c| *c.name == *name));
         let is_hidden = is_hidden || s.items.iter().any(|i| i.alias.as_deref() == Some(name));
+        let is_hidden = is_hidden || name.split('.').next().is_some_and(|word| s.begins_like_another(table, word));
         if merged || !is_hidden && (!shared || table == 0 && s.sources.len() < 3) {
             return name.to_string();
         }

@@ -11,7 +11,7 @@ use crate::sql::rewrite::{each_expression, each_table, first_table, is_membershi
 use crate::sql::walk::for_each_child;
 use olly_types::catalog::SHARED_DATABASE;
 use olly_types::error::tried;
-use olly_types::schema::{Engine, TableRef, TableSchema};
+use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema};
 use olly_types::{Code, Error, Result, TableId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -56,22 +56,29 @@ fn none_among(env: &QueryEnv, tables: &[Arc<TableSchema>], counts: impl Fn(Table
     Ok(())
 }
 
-/// Whether a materialized view's query has a meaning over inserted rows of such a table.
-pub(super) fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<()> {
+/// The names of the columns that a materialized view's query gives over inserted rows of such a table. An error where it has no meaning.
+pub(super) fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<Vec<String>> {
     let query = query_of(view)?;
     let mut env = env.of_view(TableRows { schema: Arc::new(table.clone()), columns: Vec::new(), rows: 0 });
     env.change_settings(query.settings())?;
-    with_binder(&Arc::new(env), |b| b.query(&query, &Rc::default()).map(|_| ()))
+    let bound = with_binder(&Arc::new(env), |b| b.query(&query, &Rc::default()))?;
+    Ok(bound.columns.into_iter().map(|c| c.name).collect())
 }
 
-/// 524 for a column that a materialized view reads of the rows that are inserted.
+/// 524 for a column that a materialized view reads of the rows that are inserted, by its name or by `*`: its table would get defaults.
 pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableSchema, column: &str) -> Result<()> {
+    // One that the same ALTER adds under that name is another column.
+    let is_new = |c: &ColumnDef| *c.name == *column && table.column(c.id).is_none();
+    let mut next = next.clone();
+    next.columns = next.columns.iter().filter(|c| !is_new(c)).cloned().collect();
     for v in env.shared.catalog.views_of(&table.database, &table.name) {
-        let misses = match binds(env, &v, next) {
+        let Some(before) = tried(binds(env, &v, table))? else { continue };
+        let misses = match binds(env, &v, &next) {
+            Ok(after) => before.iter().any(|name| name == column && !after.contains(name)),
             Err(e) if e.is_cut_short() => return Err(e),
-            bound => bound.is_err_and(|e| e.code == Code::UnknownIdentifier),
+            Err(e) => e.code == Code::UnknownIdentifier,
         };
-        if misses && tried(binds(env, &v, table))?.is_some() {
+        if misses {
             let text =
                 format!("Trying to ALTER DROP column {column} which is referenced by materialized view ['{}']", v.name);
             return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
@@ -151,6 +158,8 @@ fn needed_by(dependent: &TableSchema) -> Vec<TableRef> {
                 let database = table.database.as_ref().map_or(&*dependent.database, |d| d.value.as_str());
                 wanted.push(named(database, &table.name.value));
             }
+            let attributes = definition(dependent).into_iter().flat_map(|d| d.attributes);
+            attributes.filter_map(|a| a.expression).for_each(|e| reads(&e, &dependent.database, &mut wanted));
         }
         Engine::Dictionary | Engine::DictionaryTable => wanted = read_by(query),
         _ => {}
@@ -163,6 +172,7 @@ fn needed_by(dependent: &TableSchema) -> Vec<TableRef> {
     for e in texts.filter(|text| looks_up(text)).filter_map(|text| expression_of(text).ok()).chain(of_ttls) {
         reads(&e, &dependent.database, &mut wanted);
     }
+    wanted.extend(dependent.projections.iter().filter(|p| looks_up(&p.query)).flat_map(|p| read_by(&p.query)));
     wanted
 }
 

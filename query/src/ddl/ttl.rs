@@ -246,15 +246,21 @@ pub(super) fn never_null(env: &Arc<QueryEnv>, t: &TableSchema) -> Result<()> {
     Ok(())
 }
 
-/// Fails where the time or the condition of a TTL does for these complete rows: stored, they would keep their partition from expiring.
-pub(crate) fn check_rows(env: &QueryEnv, t: &TableSchema, rows: usize, columns: &[(ColumnId, ArrayRef)]) -> Result<()> {
+/// The times and conditions of a table's TTLs that may fail for a row: stored, it would keep its partition from expiring.
+/// Most read times alone, and are not worth binding for each INSERT.
+pub(crate) fn fallible_terms(t: &TableSchema) -> Result<Vec<ast::Expr>> {
     let mut written = Vec::new();
     for text in all(t) {
         written.extend(elements(text)?.into_iter().flat_map(|e| [Some(e.expr), e.filter]).flatten());
     }
-    // Most read times alone, and are not worth binding for each INSERT.
     let is_time = |name: &String| t.column_named(name).is_some_and(|c| c.ty.is_temporal());
     written.retain(|e| !columns_read(e).iter().all(is_time));
+    Ok(written)
+}
+
+/// Fails where one of the [`fallible_terms`] does for these complete rows.
+pub(crate) fn check_rows(env: &QueryEnv, t: &TableSchema, rows: usize, columns: &[(ColumnId, ArrayRef)]) -> Result<()> {
+    let written = fallible_terms(t)?;
     if written.is_empty() {
         return Ok(());
     }

@@ -176,6 +176,7 @@ fn enter(
         about_queries: super::process::is_about_queries(kind),
         client: record.client.clone(),
         settings: record.settings.clone(),
+        started: record.started,
         uptime,
         counters: Arc::clone(&record.counters),
         cancel: context.cancel.clone(),

@@ -364,6 +364,7 @@ pub struct SystemContext<'a> {
     /// The settings of the query that reads.
     pub settings: &'a super::Settings,
     pub engine: &'a crate::engine::Shared,
+    pub query_id: &'a str,
     pub cancel: &'a CancelToken,
     /// Tables about which the query keeps no row: those need not be made.
     pub unwanted: &'a BTreeSet<TableRef>,

@@ -142,6 +142,7 @@ pub(super) fn context_of(shared: &Shared, session: &Session, now: UnixNanos) -> 
         time_zone: Arc::clone(&shared.facts.time_zone),
         now,
         began: now,
+        clock: Some(Arc::clone(&shared.clock)),
         seed: rand::random(),
         database: session.database(),
         user: Arc::clone(&session.tenant.user),

@@ -4,7 +4,7 @@ use crate::expr::{CancelToken, LOOK};
 use crate::sql::Effect;
 use crate::sql::ast::{Show, StatementKind, TableName};
 use olly_types::budget::Budget;
-use olly_types::{Code, Error, Result, TenantId, limits};
+use olly_types::{Code, Error, Result, TenantId, UnixNanos, limits};
 use parking_lot::Mutex;
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
@@ -133,12 +133,23 @@ pub struct ProcessInfo {
     pub client: super::ClientInfo,
     /// Settings that differ from their defaults.
     pub settings: Vec<(String, String)>,
+    pub started: UnixNanos,
     /// The clock's uptime when it began, in nanoseconds.
     pub uptime: i64,
     pub counters: Arc<QueryCounters>,
     pub cancel: CancelToken,
     /// Memory of this query alone.
     pub memory: Arc<Budget>,
+}
+
+impl ProcessInfo {
+    /// What the log would have of it if it ended now, and had taken no time.
+    pub fn into_record(self) -> super::QueryRecord {
+        let ProcessInfo { query_id, tenant, user, database, query, kind, started, counters, client, settings, .. } = self;
+        super::QueryRecord {
+            query_id, tenant, user, database, query, kind, started, duration_ns: 0, counters, peak_memory: 0, client, settings, error: None, began: true,
+        }
+    }
 }
 
 /// All running queries of this node.

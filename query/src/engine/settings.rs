@@ -220,6 +220,10 @@ impl Settings {
     pub(crate) fn block_rows(&self) -> Result<u64> {
         Ok(self.u64_or("max_block_size", BLOCK as u64)?.max(1))
     }
+    /// Rows of a batch that operators hand on.
+    pub(crate) fn batch_rows(&self) -> usize {
+        self.u64_or("max_block_size", 8192).unwrap_or(8192).clamp(1, 16_384) as usize
+    }
     /// A flag, or `default` where it was not changed.
     pub fn bool_or(&self, name: &str, default: bool) -> Result<bool> {
         Ok(self.u64_or(name, u64::from(default))? != 0)

@@ -1,7 +1,8 @@
 //! Blocks for `runningDifference`, `neighbor` and their like, which begin anew with each batch that they are given.
 //!
 //! Operators cut batches by the width of their rows, and ClickHouse's blocks do not end there. Invariant: such a function is given
-//! `max_block_size` rows at once, or all that are left of a partition or of a query of a UNION.
+//! `max_block_size` rows at once, or all that are left of a partition or of a query of a UNION. Where that is a subquery's own, the
+//! binder has marked the call (`bind/block_size.rs`).
 
 use super::QueryEnv;
 use super::chain::ChainExec;
@@ -11,8 +12,8 @@ use super::guard::over;
 use super::held::held_bytes;
 use super::node::{Env, Operator, over_one_input};
 use super::project::ProjectExec;
-use super::source::batch_rows;
 use super::turns::in_turns;
+use crate::bind::block_size::marked_in;
 use crate::expr::Expr;
 use crate::plan::udf::to_df;
 use crate::plan::{AggCall, Col, Plan};
@@ -81,15 +82,22 @@ pub(super) fn evaluated_by(node: &Operator) -> &[Arc<dyn PhysicalExpr>] {
 pub(super) fn where_needed(node: Operator, env: &Arc<QueryEnv>) -> DfResult<Transformed<Operator>> {
     let input = if depend_on_block(evaluated_by(&node))? { node.children().pop().cloned() } else { None };
     let Some(input) = input else { return Ok(Transformed::no(node)) };
-    let blocks = in_blocks(input, env)?;
+    let mut marked = None;
+    for e in evaluated_by(&node) {
+        e.exists(|e| {
+            marked = marked.or_else(|| marked_in(&ours(e)?.expr));
+            Ok(marked.is_some())
+        })?;
+    }
+    let blocks = in_blocks(input, marked.unwrap_or_else(|| env.settings.batch_rows()), env)?;
     over(node, 0, |_| blocks).map(Transformed::yes)
 }
 
-fn in_blocks(input: Operator, env: &Arc<QueryEnv>) -> DfResult<Operator> {
+fn in_blocks(input: Operator, rows: usize, env: &Arc<QueryEnv>) -> DfResult<Operator> {
     if !input.is::<ChainExec>() {
-        return Ok(Arc::new(BlocksExec { input, env: Env(Arc::clone(env)) }));
+        return Ok(Arc::new(BlocksExec { input, rows, env: Env(Arc::clone(env)) }));
     }
-    let queries = input.children().into_iter().map(|query| in_blocks(Arc::clone(query), env));
+    let queries = input.children().into_iter().map(|query| in_blocks(Arc::clone(query), rows, env));
     let queries = queries.collect::<DfResult<_>>()?;
     replace_children_if_necessary(input, queries)
 }
@@ -97,6 +105,7 @@ fn in_blocks(input: Operator, env: &Arc<QueryEnv>) -> DfResult<Operator> {
 #[derive(Debug)]
 struct BlocksExec {
     input: Operator,
+    rows: usize,
     env: Env,
 }
 
@@ -107,20 +116,22 @@ impl DisplayAs for BlocksExec {
 }
 
 impl ExecutionPlan for BlocksExec {
-    over_one_input!("BlocksExec", |own, input| BlocksExec { input, env: own.env.clone() });
+    over_one_input!("BlocksExec", |own, input| BlocksExec { input, rows: own.rows, env: own.env.clone() });
     fn properties(&self) -> &Arc<PlanProperties> {
         self.input.properties()
     }
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let env = Arc::clone(&self.env.0);
         let input = in_turns(self.input.execute(partition, context)?).fuse();
-        let blocks = Blocks { input, rest: None, held: env.memory.empty(), env };
+        let blocks = Blocks { input, rows: self.rows, rest: None, held: env.memory.empty(), env };
         Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), stream::try_unfold(blocks, next_block))))
     }
 }
 
 struct Blocks {
     input: Fuse<SendableRecordBatchStream>,
+    /// Of a whole block.
+    rows: usize,
     /// Rows of a batch that begin the next block.
     rest: Option<RecordBatch>,
     /// The block that gathers, or is on its way up.
@@ -129,7 +140,7 @@ struct Blocks {
 }
 
 async fn next_block(mut blocks: Blocks) -> DfResult<Option<(RecordBatch, Blocks)>> {
-    let (mut parts, mut wanted, mut bytes) = (Vec::new(), batch_rows(&blocks.env), 0u64);
+    let (mut parts, mut wanted, mut bytes) = (Vec::new(), blocks.rows, 0u64);
     while wanted > 0 {
         blocks.env.cancel.check().map_err(to_df)?;
         if blocks.rest.is_none() {

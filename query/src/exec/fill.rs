@@ -8,7 +8,6 @@ use super::gather::Keys;
 use super::guard::TARGET;
 use super::node::only;
 use super::rows::RowOperator;
-use super::source::batch_rows;
 use crate::expr::{Expr, eval, metered};
 use crate::func::Column;
 use crate::plan::udf::to_df;
@@ -203,7 +202,7 @@ impl<'a> Out<'a> {
             bytes: 0,
             filled: vec![Vec::new(); places.filled.len()],
             interpolated: vec![Vec::new(); places.interpolated.len()],
-            full: batch_rows(env).max(1),
+            full: env.settings.batch_rows().max(1),
             batch: None,
             saved: None,
             picks: Vec::new(),

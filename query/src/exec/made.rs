@@ -1,7 +1,7 @@
 //! Rows that were made before the query runs, as a leaf: those of a recursive CTE.
 
 use super::QueryEnv;
-use super::source::{Pull, SourceExec, batch_rows};
+use super::source::{Pull, SourceExec};
 use crate::plan::lower::field;
 use crate::plan::udf::from_df;
 use crate::plan::{Col, Made, column_name};
@@ -25,7 +25,7 @@ pub struct MadeTable {
 impl MadeTable {
     pub fn new(columns: &[Col], rows: &Arc<Made>, env: &QueryEnv) -> MadeTable {
         let fields: Vec<_> = columns.iter().map(|c| field(&column_name(c.id), &c.ty)).collect();
-        MadeTable { schema: Arc::new(Schema::new(fields)), rows: Arc::clone(rows), most: batch_rows(env) }
+        MadeTable { schema: Arc::new(Schema::new(fields)), rows: Arc::clone(rows), most: env.settings.batch_rows() }
     }
 }
 

@@ -7,7 +7,6 @@ use super::extremes::{Extremes, Seen};
 use super::handed::{Handed, charged, hand_over};
 use super::linear::Linear;
 use super::memory::BudgetPool;
-use super::source::batch_rows;
 use super::spill::Spill;
 use super::totals::Totals;
 use crate::engine::size_limits::{Limited, SizeLimit};
@@ -112,7 +111,7 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
     let order = plan.inner_sorts();
     let mut config = SessionConfig::new()
         .with_target_partitions(threads(env)?)
-        .with_batch_size(batch_rows(env))
+        .with_batch_size(env.settings.batch_rows())
         .with_round_robin_repartition(false)
         .with_information_schema(false)
         .with_create_default_catalog_and_schema(false);
@@ -129,7 +128,7 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
         }
     }
     if let Some(rows) = rows_of(plan.width()) {
-        config = config.with_batch_size(batch_rows(env).min(rows));
+        config = config.with_batch_size(env.settings.batch_rows().min(rows));
     }
     let options = config.options_mut();
     options.optimizer.max_passes = 1;

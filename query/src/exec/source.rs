@@ -223,18 +223,13 @@ impl ScanTable {
         ScanRequest {
             columns,
             prune,
-            batch_rows: batch_rows(&self.env.0),
+            batch_rows: self.env.0.settings.batch_rows(),
             limit: limit.filter(|_| filters.is_empty()),
             first: None,
             memory: Some(Arc::clone(&self.env.0.memory)),
             schema: Some(Arc::clone(self.snapshot.0.schema())),
         }
     }
-}
-
-/// Rows per batch of this query.
-pub fn batch_rows(env: &QueryEnv) -> usize {
-    env.settings.u64_or("max_block_size", 8192).unwrap_or(8192).clamp(1, 16_384) as usize
 }
 
 #[async_trait]
@@ -549,7 +544,7 @@ impl TableProvider for NumbersTable {
             (c, None) => c,
         };
         let env = Arc::clone(&self.env.0);
-        let size = batch_rows(&env) as u64;
+        let size = env.settings.batch_rows() as u64;
         let (mut at, mut left) = (start, count);
         let out = Arc::clone(&schema);
         let limits = ReadLimits::of(&env, &self.limits).map_err(to_df)?;

@@ -350,19 +350,13 @@ pub struct CancelToken {
     grace: i64,
 }
 
-#[derive(Default)]
+#[derive(Debug, Default)]
 struct CancelState {
     cancelled: AtomicBool,
     timed_out: AtomicBool,
     calls: std::sync::atomic::AtomicU64,
     /// The uptime at which it ends, and the clock.
     deadline: Option<(i64, Arc<dyn olly_types::port::Clock>)>,
-}
-
-impl std::fmt::Debug for CancelState {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("CancelState").field("cancelled", &self.cancelled).finish_non_exhaustive()
-    }
 }
 
 impl CancelToken {
@@ -431,6 +425,7 @@ pub(crate) fn empty_context() -> crate::func::EvalContext {
         time_zone: "UTC".into(),
         now: UnixNanos(0),
         began: UnixNanos(0),
+        clock: None,
         seed: 0,
         database: "".into(),
         user: "".into(),

@@ -34,10 +34,10 @@ pub const FUNCTIONS: &[Function] = &[
         deterministic: false,
         arity: (0, 1),
         syntax: "nowInBlock([zone])",
-        description: "The time of the query, as a value of each row.",
+        description: "The time at which a block of rows is computed.",
         examples: &["SELECT toDate(nowInBlock()) = today()"],
         infer: |a| type_of(a, |a, c| call_named("now", a.to_vec(), c)),
-        eval: |c| evaluate(c, |a, c| call_named("now", a.to_vec(), c)),
+        eval: |c| at_present(c, "now"),
         ..COMPOSED
     },
     Function {
@@ -46,10 +46,10 @@ pub const FUNCTIONS: &[Function] = &[
         deterministic: false,
         arity: (0, 2),
         syntax: "nowInBlock64([digits[, zone]])",
-        description: "The time of the query with fractions of seconds, as a value of each row.",
+        description: "The time at which a block of rows is computed, with fractions of seconds.",
         examples: &["SELECT toDate(nowInBlock64(6)) = today()"],
         infer: |a| type_of(a, |a, c| call_named("now64", a.to_vec(), c)),
-        eval: |c| evaluate(c, |a, c| call_named("now64", a.to_vec(), c)),
+        eval: |c| at_present(c, "now64"),
         ..COMPOSED
     },
     Function {
@@ -240,6 +240,13 @@ pub(super) fn type_of(args: &[Arg], build: impl Fn(&[Expr], &EvalContext) -> Res
         })
         .collect();
     Ok(build(&args, &empty_context())?.ty)
+}
+
+/// What a function of the query's start would give if the query began now.
+fn at_present(call: &Call<'_>, name: &str) -> Result<ArrayRef> {
+    let now = call.context.clock.as_ref().map_or(call.context.now, |clock| clock.now());
+    let context = EvalContext { now, ..call.context.clone() };
+    evaluate(&Call { context: &context, ..*call }, |a, c| call_named(name, a.to_vec(), c))
 }
 
 /// The values of what `build` makes of the arguments.

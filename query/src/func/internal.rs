@@ -29,8 +29,28 @@ pub const OF_ALIAS: Function = Function {
     ..INTERNAL
 };
 
+/// Around a function of blocks whose rows are read under another `max_block_size` than the statement's (see `exec/blocks.rs`).
+pub const IN_BLOCKS: Function = Function {
+    name: "__inBlocks",
+    arity: (2, 2),
+    syntax: "__inBlocks(x, rows)",
+    description: "The value, computed for so many rows at once.",
+    deterministic: false,
+    depends_on_block: |_| true,
+    eval: |c| c.array(0),
+    ..INTERNAL
+};
+
 pub const FUNCTIONS: &[Function] = &[
     OF_ALIAS,
+    IN_BLOCKS,
+    Function {
+        name: "__computed",
+        syntax: "__computed(x)",
+        description: "1, once the value was computed without an error.",
+        eval: |c| Ok(super::num::array(vec![1u8; c.rows])),
+        ..INTERNAL
+    },
     Function {
         name: "__coerce",
         syntax: "__coerce(x)",

@@ -299,6 +299,8 @@ pub struct EvalContext {
     pub now: UnixNanos,
     /// Start of the statement, which is earlier for the query of a materialized view.
     pub began: UnixNanos,
+    /// None where nothing is computed but types.
+    pub clock: Option<Arc<dyn olly_types::port::Clock>>,
     /// Seed of this query's random functions.
     pub seed: u64,
     pub database: Arc<str>,
@@ -494,9 +496,10 @@ pub struct Function {
 }
 
 impl Function {
-    /// Whether it draws its values by chance.
+    /// Whether it draws its values by chance, or from the clock.
     pub fn is_random(&self) -> bool {
-        !self.deterministic && matches!(self.family, Family::Random | Family::Uuid | Family::Array)
+        let reads_clock = self.family == Family::DateTime && !self.constant_in_query;
+        !self.deterministic && (reads_clock || matches!(self.family, Family::Random | Family::Uuid | Family::Array))
     }
 }
 

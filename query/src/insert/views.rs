@@ -6,8 +6,8 @@
 
 use super::complete::Completer;
 use super::part_order::{is_small, sorted};
-use super::partitions::{Touched, check_keys};
-use super::write::stored;
+use super::partitions::Touched;
+use super::write::{check_rows, stored};
 use crate::bind::{cast, query_of, unique_keys};
 use crate::engine::execute::with_binder;
 use crate::engine::{Block, Used};
@@ -501,8 +501,7 @@ fn section_of(
     }
     let completer = Completer::behind(&env, completing, last)?;
     let mut columns = completer.complete(&env, &block.into())?;
-    check_keys(&env, target, &columns)?;
-    super::fold::check_marks(&env, target, &columns)?;
+    check_rows(&env, target, found, &columns)?;
     Touched::within_limit(&env, target, found, &columns)?;
     super::arrival::stamp(target, &mut columns, super::arrival::numbers(env.shared.clock.now(), found))?;
     let batch = stored(target, found, &columns)?;

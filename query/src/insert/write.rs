@@ -301,6 +301,13 @@ pub struct Writer {
     bytes: u64,
 }
 
+/// Refuses complete rows on which a later flush, folding or TTL merge would fail: none of these has a client to tell.
+pub(super) fn check_rows(env: &QueryEnv, table: &TableSchema, rows: usize, columns: &[(ColumnId, ArrayRef)]) -> Result<()> {
+    check_keys(env, table, columns)?;
+    super::fold::check_marks(env, table, columns)?;
+    crate::ddl::check_ttl_of_rows(env, table, rows, columns)
+}
+
 impl Writer {
     /// `query`: of an INSERT … SELECT.
     pub fn new(env: Arc<QueryEnv>, destination: Destination, query: Option<&ast::Query>) -> Result<Writer> {
@@ -336,9 +343,7 @@ impl Writer {
         let schema = Arc::clone(&self.completer.schema);
         let given = rows;
         let mut rows = rows;
-        check_keys(&self.env, &schema, &columns)?;
-        super::fold::check_marks(&self.env, &schema, &columns)?;
-        crate::ddl::check_ttl_of_rows(&self.env, &schema, rows, &columns)?;
+        check_rows(&self.env, &schema, rows, &columns)?;
         // Views see the rows as they were given.
         if !self.followers.exist() && super::fold::wanted(&self.env, &schema, &columns)? {
             (columns, rows) = super::fold::folded(&self.env, &schema, columns, rows).await?;

@@ -162,11 +162,12 @@ impl Binder<'_> {
         let late = clauses.made_late();
         let plan = self.share_random(plan, clauses.behind_having().map(|(e, _)| e).collect(), Vec::new(), &late);
         let plan = self.windows(plan, &mut clauses, totals.is_some(), &s)?;
-        let is_marked = s.marks;
+        let (is_marked, block) = (s.marks, self.block_given_by(sel, &s));
         let mut bound = self.output(plan, clauses, totals, sel, &mut s.without_tables())?;
         if is_marked {
             bound.plan.change_exprs(&mut marks::take_off);
         }
+        self.given_block.set(Some(block));
         Ok(bound)
     }
 }

@@ -7,7 +7,6 @@ use super::keys::{BATCH_ROWS, Pick};
 use crate::exec::batch_size::bytes_of;
 use crate::exec::held::with_own_elements;
 use crate::exec::node::Batches;
-use crate::exec::source::batch_rows;
 use crate::expr::metered;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, RecordBatch, RecordBatchOptions};
@@ -23,7 +22,7 @@ const SMALL: u64 = BATCH_ROWS as u64;
 
 /// The picked rows of some batches, which are copied as they are asked for.
 pub(super) fn gathered(sort: &Sort, batches: Vec<RecordBatch>, picks: Vec<Pick>) -> Batches {
-    let (env, most_rows, most_bytes) = (Arc::clone(&sort.env), batch_rows(&sort.env).max(ROWS), sort.batch_bytes());
+    let (env, most_rows, most_bytes) = (Arc::clone(&sort.env), sort.env.settings.batch_rows().max(ROWS), sort.batch_bytes());
     let mut given = 0;
     let parts = std::iter::from_fn(move || {
         let (first, others) = picks[given..].split_first()?;

@@ -18,7 +18,6 @@ use super::QueryEnv;
 use super::batch_size::sliced;
 use super::guard::TARGET;
 use super::node::{Batches, Env, Operator, over_one_input};
-use super::source::batch_rows;
 use super::turns::in_turns;
 use arrow::datatypes::SchemaRef;
 use datafusion::common::Result as DfResult;
@@ -82,7 +81,7 @@ impl Sort {
 
     /// Sorted rows as they go up.
     fn blocks(&self, rows: Batches) -> SendableRecordBatchStream {
-        let blocks = sliced(rows, batch_rows(&self.env));
+        let blocks = sliced(rows, self.env.settings.batch_rows());
         in_turns(Box::pin(RecordBatchStreamAdapter::new(Arc::clone(&self.schema), blocks)))
     }
 

@@ -255,6 +255,16 @@ pub fn write_float(out: &mut String, f: f64) {
 
 /// A literal that reads back as itself.
 pub fn write_literal(out: &mut String, l: &Literal) {
+    write_literal_with(out, l, "tuple");
+}
+
+/// A literal as the text of a value, which a query's parameter is: `(1)` is a tuple there.
+pub fn write_value(out: &mut String, l: &Literal) {
+    write_literal_with(out, l, "");
+}
+
+/// `single`: what stands before a tuple of one element.
+fn write_literal_with(out: &mut String, l: &Literal, single: &str) {
     match l {
         Literal::Null => out.push_str("NULL"),
         Literal::Bool(b) => out.push_str(if *b { "true" } else { "false" }),
@@ -262,34 +272,34 @@ pub fn write_literal(out: &mut String, l: &Literal) {
         Literal::Int(n) => out.push_str(&n.to_string()),
         Literal::Float(f) => write_float(out, *f),
         Literal::String(s) => write_string(out, s),
-        Literal::Array(items) => write_literals(out, items, '[', ']'),
+        Literal::Array(items) => write_literals(out, items, ['[', ']'], single),
         Literal::Tuple(items) if items.len() == 1 => {
-            out.push_str("tuple");
-            write_literals(out, items, '(', ')');
+            out.push_str(single);
+            write_literals(out, items, ['(', ')'], single);
         }
-        Literal::Tuple(items) => write_literals(out, items, '(', ')'),
+        Literal::Tuple(items) => write_literals(out, items, ['(', ')'], single),
         Literal::Map(pairs) => {
             out.push('{');
             for (i, (k, v)) in pairs.iter().enumerate() {
                 if i > 0 {
                     out.push_str(", ");
                 }
-                write_literal(out, k);
+                write_literal_with(out, k, single);
                 out.push(':');
-                write_literal(out, v);
+                write_literal_with(out, v, single);
             }
             out.push('}');
         }
     }
 }
 
-fn write_literals(out: &mut String, items: &[Literal], open: char, close: char) {
+fn write_literals(out: &mut String, items: &[Literal], [open, close]: [char; 2], single: &str) {
     out.push(open);
     for (i, item) in items.iter().enumerate() {
         if i > 0 {
             out.push_str(", ");
         }
-        write_literal(out, item);
+        write_literal_with(out, item, single);
     }
     out.push(close);
 }

@@ -155,7 +155,6 @@ impl Parser<'_> {
             }
             return Err(None);
         }
-        let from = self.span().start;
         let value = match self.peek().kind {
             TokenKind::LBrace
                 if self.peek_at(1).kind == TokenKind::BareWord && self.peek_at(2).kind == TokenKind::Colon =>
@@ -181,10 +180,11 @@ impl Parser<'_> {
             _ => SettingValue::Literal(self.setting_literal()?),
         };
         let value = match value {
-            // A query's parameter is its text.
+            // A query's parameter is a text: that which ClickHouse writes for the value, so `1.50` is `1.5`.
             SettingValue::Literal(literal) if name.starts_with("param_") && !matches!(literal, Literal::String(_)) => {
-                let text = self.sql.get(from as usize..self.span_from(start).end as usize).unwrap_or_default();
-                SettingValue::Literal(Literal::String(text.to_vec()))
+                let mut text = String::new();
+                crate::sql::display::write_value(&mut text, &literal);
+                SettingValue::Literal(Literal::String(text.into_bytes()))
             }
             value => value,
         };

@@ -1,0 +1,49 @@
+//! `max_block_size` in the SETTINGS of a subquery or a view. Operators cut their batches by the statement's, which only functions of
+//! blocks (`blockSize`, `runningDifference`, the limit of `sleepEachRow`) can tell: these are marked with the size that they would see.
+//!
+//! Invariant: a mark changes no value, and a statement with one size has none.
+
+use super::{Binder, Scope};
+use crate::expr::{Expr, ExprKind};
+use crate::func::internal::IN_BLOCKS;
+use crate::sql::ast;
+use olly_types::{Type, Value};
+
+impl Binder<'_> {
+    /// Binds FROM's first table, and keeps the size of its blocks: a query that it stands for may have another one than that in force.
+    pub(super) fn with_block_size<'q, T>(&self, s: &mut Scope<'q>, bind: impl FnOnce(&mut Scope<'q>) -> T) -> T {
+        self.given_block.set(None);
+        let bound = bind(s);
+        s.read_block = self.given_block.take();
+        bound
+    }
+
+    /// Rows of the blocks that a SELECT gives to the query around it. Sorts and aggregations make new ones.
+    pub(super) fn block_given_by(&self, sel: &ast::Select, s: &Scope<'_>) -> usize {
+        let are_new = sel.order_by.is_some() || s.has_groups || !s.aggs.is_empty();
+        s.read_block.filter(|_| !are_new).unwrap_or_else(|| self.settings().batch_rows())
+    }
+
+    /// A call, with a mark if it needs one.
+    pub(super) fn in_blocks(&self, call: Expr, s: &Scope<'_>) -> Expr {
+        let ExprKind::Call { function, args } = &call.kind else { return call };
+        if !(function.depends_on_block)(args.len()) && function.name != "sleepEachRow" {
+            return call;
+        }
+        let is_of_groups = s.grouped.is_some() && !s.in_aggregate;
+        let rows = s.read_block.filter(|_| !is_of_groups).unwrap_or_else(|| self.settings().batch_rows());
+        if rows == self.env.settings.batch_rows() {
+            return call;
+        }
+        let (ty, rows) = (call.ty.clone(), Expr::literal(Value::UInt(rows as u64), Type::UInt64));
+        Expr { kind: ExprKind::Call { function: &IN_BLOCKS, args: vec![call, rows] }, ty }
+    }
+}
+
+/// The size with which a part of the expression is marked.
+pub(crate) fn marked_in(e: &Expr) -> Option<usize> {
+    match e.call(IN_BLOCKS.name) {
+        Some([_, rows]) => usize::try_from(rows.as_literal()?.as_i128()?).ok(),
+        _ => e.children().iter().find_map(marked_in),
+    }
+}
