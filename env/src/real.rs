@@ -108,7 +108,9 @@ impl RealDisk {
 /// `named`: what the error calls the lock.
 fn locked_folder(folder: &Path, named: &str, how: FlockOperation) -> Result<Option<fs::File>> {
     match fs::File::open(folder).ok() {
-        Some(open) if rustix::fs::flock(&open, how) == Err(Errno::WOULDBLOCK) => Err(DiskError::Locked { path: named.to_string() }),
+        Some(open) if rustix::fs::flock(&open, how) == Err(Errno::WOULDBLOCK) => {
+            Err(DiskError::Locked { path: named.to_string() })
+        }
         open => Ok(open),
     }
 }

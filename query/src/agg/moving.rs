@@ -106,6 +106,9 @@ fn mean_type(parameters: &[Value], args: &[Type]) -> Result<Type> {
 }
 
 fn moving(parameters: &[Value], args: &[Type], mean: bool) -> Result<Box<dyn States>> {
+    if args[0].is_wide() {
+        return Err(Error::unsupported(format!("moving sums and means of {}", args[0])));
+    }
     let item = if mean { mean_type(parameters, args)? } else { sum_type(parameters, args)? };
     let spec = (window(parameters, "groupArrayMovingSum")?, item, mean);
     Ok(if spec.1.is_float() { Grouped::<Moving<f64>>::boxed(spec) } else { Grouped::<Moving<i128>>::boxed(spec) })

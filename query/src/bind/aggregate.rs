@@ -151,7 +151,8 @@ impl<'a> Binder<'a> {
             match to {
                 to if to == first.ty => {}
                 to if *to.base() == Type::String => {
-                    *first = super::call_named("toString", vec![first.clone()], &self.env.context)?;
+                    let ty = super::call_named("toString", vec![first.clone()], &self.env.context)?.ty;
+                    *first = super::call::typed_call("__plainText", vec![first.clone()], ty, &self.env.context)?;
                 }
                 to => *first = super::cast(first.clone(), &to, &self.env.context)?,
             }

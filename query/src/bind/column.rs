@@ -351,9 +351,9 @@ pub(super) fn place(names: &[&str], sources: &[Source], hidden: bool) -> Result<
             if let Some(earlier) = found.and_then(|(other, _)| sources.get(other))
                 && !qualified
                 && source.is_twin(earlier)
-                && !is_merged()
+                && !source.using.contains(&name)
             {
-                if source.goes_before(earlier, names) {
+                if !is_merged() && source.goes_before(earlier, names) {
                     found = Some((t, c));
                 }
                 break;

@@ -85,8 +85,9 @@ impl Binder<'_> {
                 let ty = usual.ty.with_zones(&|_| None);
                 typed_call(&f.name, args.to_vec(), ty, &self.env.context).map(Some)
             }
-            name if EXTENDED.contains(&name) && on("enable_extended_results_for_datetime_functions", false)? => {
-                self.extended(&f.name, args)
+            _ if on("enable_extended_results_for_datetime_functions", false)? => {
+                let own = crate::func::registry::find(&f.name).filter(|own| EXTENDED.contains(&own.name));
+                own.map_or(Ok(None), |own| self.extended(own.name, args))
             }
             _ => Ok(None),
         }
@@ -119,8 +120,15 @@ impl Binder<'_> {
 
     /// The start of a unit as a Date32 or a DateTime64, where the time is one.
     fn extended(&self, name: &str, args: &[Expr]) -> Result<Option<Expr>> {
+        let has_origin = args.get(2).is_some_and(|origin| origin.ty.base().is_temporal());
         let scale = match args.first().map(|a| a.ty.base()) {
-            Some(Type::Date32 | Type::DateTime64(..)) if name.eq_ignore_ascii_case("toStartOfInterval") => 0,
+            Some(Type::Date32 | Type::DateTime64(..)) if name == "toStartOfInterval" => 0,
+            // Of these the type alone is wider: the values end where those of the usual one do.
+            Some(Type::Date | Type::DateTime(_)) if name == "toStartOfInterval" && !has_origin => {
+                let usual = call_named(name, args.to_vec(), &self.env.context)?;
+                let ty = wider(&usual.ty, 0);
+                return cast(usual, &ty, &self.env.context).map(Some);
+            }
             Some(Type::Date32) => 3,
             Some(Type::DateTime64(scale, _)) => *scale,
             _ => return Ok(None),
@@ -206,26 +214,25 @@ fn has_letters(name: &str) -> bool {
     parses || matches!(name, "formatdatetime" | "date_format" | "str_to_date" | "fromunixtimestamp" | "from_unixtime")
 }
 
-/// Functions, in small letters, whose results have a wider range by `enable_extended_results_for_datetime_functions`.
+/// Functions whose results have a wider range by `enable_extended_results_for_datetime_functions`.
 const EXTENDED: &[&str] = &[
-    "last_day",
-    "timeslot",
-    "tolastdayofmonth",
-    "tolastdayofweek",
-    "tomonday",
-    "tostartofday",
-    "tostartoffifteenminutes",
-    "tostartoffiveminute",
-    "tostartoffiveminutes",
-    "tostartofhour",
-    "tostartofinterval",
-    "tostartofisoyear",
-    "tostartofminute",
-    "tostartofmonth",
-    "tostartofquarter",
-    "tostartoftenminutes",
-    "tostartofweek",
-    "tostartofyear",
+    "timeSlot",
+    "toLastDayOfMonth",
+    "toLastDayOfWeek",
+    "toMonday",
+    "toStartOfDay",
+    "toStartOfFifteenMinutes",
+    "toStartOfFiveMinute",
+    "toStartOfFiveMinutes",
+    "toStartOfHour",
+    "toStartOfISOYear",
+    "toStartOfInterval",
+    "toStartOfMinute",
+    "toStartOfMonth",
+    "toStartOfQuarter",
+    "toStartOfTenMinutes",
+    "toStartOfWeek",
+    "toStartOfYear",
 ];
 
 /// The type with a wider range.

@@ -24,6 +24,9 @@ const MOST_NODES: usize = 1_000;
 /// computes.
 fn below(plan: &mut Plan) -> Option<(&mut Plan, &[(Col, Expr)])> {
     match plan {
+        Plan::Aggregate { aggs, .. } if aggs.iter().flat_map(|(_, call)| &call.args).any(Expr::depends_on_order) => {
+            None
+        }
         Plan::Project { input, exprs }
         | Plan::Extend { input, exprs }
         | Plan::Aggregate { input, keys: exprs, sets: None, .. } => {

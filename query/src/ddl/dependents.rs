@@ -165,7 +165,10 @@ fn needed_by(dependent: &TableSchema) -> Vec<TableRef> {
         _ => {}
     }
     let looks_up = |text: &str| ["dict", "joinGet", " IN ", "in(", "In("].iter().any(|word| text.contains(word));
-    let defaults = dependent.columns.iter().filter_map(|c| c.default.as_deref());
+    // Of the default that a column had in an earlier type only what NULL became is still computed.
+    let present = dependent.columns.iter().filter(|c| !dependent.is_former(c.id));
+    let for_null = |c| super::older_rows::in_place_of_null(dependent, c).map(|(_, text)| text);
+    let defaults = present.flat_map(|c| c.default.as_deref().into_iter().chain(for_null(c)));
     let texts = defaults.chain(dependent.constraints.iter().map(|c| c.expression.as_str()));
     let of_ttls =
         super::ttl::all(dependent).into_iter().filter(|text| looks_up(text)).flat_map(super::ttl::expressions);

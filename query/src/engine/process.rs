@@ -145,9 +145,23 @@ pub struct ProcessInfo {
 impl ProcessInfo {
     /// What the log would have of it if it ended now, and had taken no time.
     pub fn into_record(self) -> super::QueryRecord {
-        let ProcessInfo { query_id, tenant, user, database, query, kind, started, counters, client, settings, .. } = self;
+        let ProcessInfo { query_id, tenant, user, database, query, kind, started, counters, client, settings, .. } =
+            self;
         super::QueryRecord {
-            query_id, tenant, user, database, query, kind, started, duration_ns: 0, counters, peak_memory: 0, client, settings, error: None, began: true,
+            query_id,
+            tenant,
+            user,
+            database,
+            query,
+            kind,
+            started,
+            duration_ns: 0,
+            counters,
+            peak_memory: 0,
+            client,
+            settings,
+            error: None,
+            began: true,
         }
     }
 }

@@ -234,7 +234,15 @@ impl QueryEnv {
     pub fn system_context<'a>(&'a self, settings: &'a Settings) -> SystemContext<'a> {
         static NONE: BTreeSet<TableRef> = BTreeSet::new();
         let QueryEnv { session, shared, cancel, .. } = self;
-        SystemContext { session, settings, engine: shared, query_id: &self.context.query_id, cancel, unwanted: &NONE, counts_parts: true }
+        SystemContext {
+            session,
+            settings,
+            engine: shared,
+            query_id: &self.context.query_id,
+            cancel,
+            unwanted: &NONE,
+            counts_parts: true,
+        }
     }
     /// Tables are looked at anew: a statement that changes one begins with all that was there, and ends with what it did.
     pub fn renew(&self) {

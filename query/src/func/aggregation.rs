@@ -13,6 +13,7 @@ use olly_types::{Code, Error, Result, Type, Value};
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "arrayReduce",
+        plain_inside: true,
         arity: (2, usize::MAX),
         tells_too_few: true,
         syntax: "arrayReduce('aggregate', a, …)",
@@ -24,6 +25,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "arrayReduceInRanges",
+        plain_inside: true,
         arity: (3, usize::MAX),
         syntax: "arrayReduceInRanges('aggregate', [(start, length), …], a, …)",
         description: "An aggregate function over ranges of arrays' elements, the first of which is 1.",
@@ -37,6 +39,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "initializeAggregation",
+        plain_inside: true,
         nulls: Nulls::Own,
         syntax: "initializeAggregation('aggregate', x, …)",
         description: "An aggregate function of each row alone.",

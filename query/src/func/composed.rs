@@ -261,7 +261,7 @@ pub(super) fn evaluate(call: &Call<'_>, build: impl Fn(&[Expr], &EvalContext) ->
 
 fn shifted(args: &[Expr], operator: &str, context: &EvalContext) -> Result<Expr> {
     match args {
-        [_, interval] if !matches!(interval.ty, Type::Interval(_)) => {
+        [_, interval] if !matches!(interval.ty.base(), Type::Interval(_)) => {
             let text = format!("Illegal type {} of 2nd argument of a function that adds an interval", interval.ty);
             Err(Error::new(Code::IllegalTypeOfArgument, text))
         }

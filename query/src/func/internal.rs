@@ -45,6 +45,19 @@ pub const FUNCTIONS: &[Function] = &[
     OF_ALIAS,
     IN_BLOCKS,
     Function {
+        name: "__plainText",
+        syntax: "__plainText(x)",
+        description: "What `toString` gives where no setting of formats was changed.",
+        nulls: Nulls::Propagate,
+        low_cardinality: LowCardinality::Dictionary,
+        infer: |_| Ok(Type::String),
+        eval: |c| {
+            let plain = Call { context: &c.context.without_formats(), ..*c };
+            super::composed::evaluate(&plain, |a, c| crate::bind::call_named("toString", a.to_vec(), c))
+        },
+        ..INTERNAL
+    },
+    Function {
         name: "__computed",
         syntax: "__computed(x)",
         description: "1, once the value was computed without an error.",

@@ -28,6 +28,20 @@ pub(super) fn has_no_template(e: &ast::Expr) -> bool {
 }
 
 /// # Errors
+/// 48 for a tuple whose elements CAST would take by their names: unless all are texts, ClickHouse takes them by their places in VALUES.
+pub(super) fn check_order(from: &Type, to: &Type) -> Result<()> {
+    let (Type::Tuple(from), Type::Tuple(to)) = (from.base(), to.base()) else { return Ok(()) };
+    let is_moved =
+        from.iter().zip(to.iter()).any(|((own, _), (there, _))| own != there && to.iter().any(|(name, _)| name == own));
+    if is_moved && from.iter().any(|(_, ty)| !ty.is_string()) {
+        return Err(Error::unsupported(
+            "in VALUES a tuple whose elements are named in another order than those of its column",
+        ));
+    }
+    Ok(())
+}
+
+/// # Errors
 /// 48 where ClickHouse would store another value of such an expression than CAST gives.
 pub(super) fn check(e: &Expr, to: &Type) -> Result<()> {
     // An Enum that stands alone keeps its name, and a day or a time that is not Nullable its unit.

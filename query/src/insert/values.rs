@@ -275,6 +275,7 @@ impl Fields {
                     Err(mixed) if mixed.code == Code::NoCommonType => bind(&item_by_item(*e, &target.ty).ok_or(mixed)?),
                     bound => bound,
                 }?;
+                super::uncast::check_order(&value.ty, &target.ty)?;
                 if is_uncast {
                     super::uncast::check(&value, &target.ty)?;
                 }

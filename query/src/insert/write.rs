@@ -302,7 +302,12 @@ pub struct Writer {
 }
 
 /// Refuses complete rows on which a later flush, folding or TTL merge would fail: none of these has a client to tell.
-pub(super) fn check_rows(env: &QueryEnv, table: &TableSchema, rows: usize, columns: &[(ColumnId, ArrayRef)]) -> Result<()> {
+pub(super) fn check_rows(
+    env: &QueryEnv,
+    table: &TableSchema,
+    rows: usize,
+    columns: &[(ColumnId, ArrayRef)],
+) -> Result<()> {
     check_keys(env, table, columns)?;
     super::fold::check_marks(env, table, columns)?;
     crate::ddl::check_ttl_of_rows(env, table, rows, columns)

@@ -220,7 +220,10 @@ impl<'a> Lower<'a> {
             Plan::Project { input, exprs } | Plan::Extend { input, exprs } => {
                 let kept = if matches!(plan, Plan::Extend { .. }) { input.columns() } else { Vec::new() };
                 let kept = kept.iter().map(|c| df_column(&column_name(c.id))).collect();
-                self.fenced(self.computed(self.plan(input)?, kept, exprs.iter().map(|(c, e)| (c.id, e)))?, exprs)
+                self.fenced(
+                    self.computed(self.plan(input)?, kept, exprs.iter().map(|(c, e)| (c.id, e)))?,
+                    exprs.iter().map(|(_, e)| e),
+                )
             }
             Plan::ArrayJoin { input, arrays, lengths } => {
                 let mut list: Vec<DfExpr> = input.columns().iter().map(|c| df_column(&column_name(c.id))).collect();
@@ -444,7 +447,8 @@ impl<'a> Lower<'a> {
             calls.push(Arc::new(AggregateUDF::new_from_impl(udf)).call(args).alias(column_name(c.id)));
         }
         if !before.is_empty() {
-            plan = plan.project(before)?;
+            let computed = keys.iter().map(|(_, e)| e).chain(aggs.iter().flat_map(|(_, call)| &call.args));
+            plan = self.fenced(plan.project(before)?, computed)?;
         }
         let mut group_exprs: Vec<DfExpr> = Vec::with_capacity(groups.len());
         for (i, (group, _)) in groups.iter().enumerate() {

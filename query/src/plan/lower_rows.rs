@@ -101,8 +101,12 @@ impl Lower<'_> {
     }
 
     /// Rows with the values of `exprs`. Where these depend on the rows before, conditions stay above them.
-    pub(super) fn fenced(&self, plan: LogicalPlan, exprs: &[(Col, Expr)]) -> Result<LogicalPlan> {
-        if !self.is_filtered.get() || !exprs.iter().any(|(_, e)| e.depends_on_order()) {
+    pub(super) fn fenced<'e>(
+        &self,
+        plan: LogicalPlan,
+        mut exprs: impl Iterator<Item = &'e Expr>,
+    ) -> Result<LogicalPlan> {
+        if !self.is_filtered.get() || !exprs.any(Expr::depends_on_order) {
             return Ok(plan);
         }
         through(Fence, plan, Vec::new())

@@ -428,12 +428,8 @@ pub fn is_aggregate(name: &str) -> bool {
     Combined::find(name).is_some()
 }
 
-/// The aggregate that is NULL for a group without rows, by the setting `aggregate_functions_null_for_empty`: counts stay 0, and
-/// lists keep their lengths. In stored texts the states of those get -OrNull all the same, for views have columns of that type.
-///
-/// # Errors
-/// 48 for such a state in another text.
-pub fn null_for_empty(name: String, is_stored: bool) -> Result<String> {
+/// Whether a function is one of the counts, which are 0 without rows where others are made NULL.
+fn stays_when_empty(name: &str) -> bool {
     const COUNTS: &[&str] = &[
         "count",
         "deltaSum",
@@ -445,12 +441,25 @@ pub fn null_for_empty(name: String, is_stored: bool) -> Result<String> {
         "uniqHLL12",
         "uniqUpTo",
     ];
+    COUNTS.contains(&name)
+}
+
+/// Whether a function gives a list that keeps its length then.
+fn is_list(name: &str) -> bool {
+    // ClickHouse has left that one out.
+    name.starts_with("quantiles") && name != "quantilesBFloat16Weighted" || name == "categoricalInformationValue"
+}
+
+/// The aggregate that is NULL for a group without rows, by the setting `aggregate_functions_null_for_empty`: counts stay 0, and
+/// lists keep their lengths. In stored texts the states of those get -OrNull all the same, for views have columns of that type.
+///
+/// # Errors
+/// 48 for such a state in another text.
+pub fn null_for_empty(name: String, is_stored: bool) -> Result<String> {
     let Some(function) = Combined::find(&name) else { return Ok(name) };
     let base = function.base();
-    // ClickHouse has left that one out.
-    let of_quantiles = base.name.starts_with("quantiles") && base.name != "quantilesBFloat16Weighted";
-    let is_list = of_quantiles || base.name == "categoricalInformationValue";
-    if base.window.is_some() || COUNTS.contains(&base.name) || function.ends_with(rows::OR_NULL.name) {
+    let is_list = is_list(base.name);
+    if base.window.is_some() || stays_when_empty(base.name) || function.ends_with(rows::OR_NULL.name) {
         return Ok(name);
     }
     match name.strip_suffix(state::STATE.name) {

@@ -117,15 +117,18 @@ pub fn resolve(name: &str, parameters: Vec<Value>, types: &[Type]) -> Result<Res
     Ok(Resolved { name: name.to_string(), parameters, types: types.to_vec(), result, function, is_in_turn: false })
 }
 
-/// [`resolve`] for a call in a query: -IfOrNull at the end is -OrNullIf, so that it is NULL where no row meets the condition. Not so where
-/// the result cannot be NULL, of those that skip NULLs and keep their type (`countIfOrNull` is 0), before another suffix, or in `arrayReduce`.
+/// [`resolve`] for a call in a query: -IfOrNull at the end is -OrNullIf, so that it is NULL where no row meets the condition, and an
+/// array is empty. Not so of those that skip NULLs and keep their type (`countIfOrNull` is 0), of lists of quantiles, of other results that
+/// cannot be NULL, before another suffix, or in `arrayReduce`.
 pub fn resolve_call(name: &str, parameters: Vec<Value>, types: &[Type]) -> Result<Resolved> {
     let written = resolve(name, parameters, types)?;
     // The function inside of all suffixes decides.
     let base = written.function.base();
     let is_plain = base.nulls == AggregateNulls::SkipPlain || written.function.counts() || base.name == "nothingUInt64";
-    match name.strip_suffix("IfOrNull").filter(|_| written.result.is_nullable() && !is_plain) {
-        Some(rest) => resolve(&format!("{rest}OrNullIf"), written.parameters, types),
-        None => Ok(written),
-    }
+    let Some(rest) = name.strip_suffix("IfOrNull") else { return Ok(written) };
+    let is_turned = match written.result {
+        Type::Array(_) => !super::stays_when_empty(base.name) && !super::is_list(base.name),
+        _ => written.result.is_nullable() && !is_plain,
+    };
+    if is_turned { resolve(&format!("{rest}OrNullIf"), written.parameters, types) } else { Ok(written) }
 }

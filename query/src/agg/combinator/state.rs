@@ -272,7 +272,8 @@ fn arguments(inner: &Arc<Combined>, parameters: &[Value], types: &[Type]) -> Res
             types[0], state.function, own.function
         )));
     }
-    Ok(with_texts(&state.function, &state.arguments))
+    // No aggregate is given dictionaries, whatever the type of a column of its states says.
+    Ok(with_texts(&state.function, &state.arguments).iter().map(Type::without_inner_dictionaries).collect())
 }
 
 /// The type with the functions in it under the names that ClickHouse gives them.

@@ -44,7 +44,7 @@ impl Binder<'_> {
             let fill = items.get(*item).and_then(|o| o.fill.as_ref());
             let (Some(key), Some(fill)) = (keys.get(*place), fill) else { continue };
             let ExprKind::Column(id) = key.expr.kind else {
-                return Err(Error::unsupported("WITH FILL of an expression over DISTINCT"));
+                return Err(Error::new(Code::LogicalError, "a key of WITH FILL that is no column"));
             };
             if columns.iter().any(|(known, _)| *known == id) {
                 return Err(invalid("WITH FILL stands twice at one column of ORDER BY".into()));

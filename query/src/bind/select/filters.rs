@@ -313,16 +313,19 @@ fn over_keys(plan: &Plan, e: &Expr) -> Option<Expr> {
         Plan::Filter { input, .. } if matches!(**input, Plan::Totals { .. }) => None,
         Plan::Sort { input, fetch: None, .. }
         | Plan::Filter { input, .. }
+        | Plan::Distinct { input }
         | Plan::Totals { input, .. }
         | Plan::ArrayJoin { input, .. }
         | Plan::Join { left: input, kind: Join::Left | Join::Match { pick: Pick::First, outer: true }, .. } => {
             over_keys(input, e)
         }
-        // Whole partitions come or go.
-        Plan::Window { input, partition, .. } => {
-            let is_key = |id: &ColId| partition.iter().any(|key| key.as_column() == Some(*id));
+        // Whole partitions come or go, and so do all rows of a key of LIMIT BY. ClickHouse stops at one that skips rows.
+        Plan::LimitBy { cut, .. } if !matches!(cut.ahead(), Some((0, _))) => None,
+        Plan::Window { input, partition: keys, .. } | Plan::LimitBy { input, keys, .. } => {
+            let is_key = |id: &ColId| keys.iter().any(|key| key.as_column() == Some(*id));
             if e.columns().iter().all(is_key) { over_keys(input, e) } else { None }
         }
+        Plan::Union { inputs, .. } => inputs.iter().find_map(|own| over_keys(own, e)),
         Plan::Aggregate { keys, sets: None, .. } => {
             let known = |id: &usize| keys.iter().any(|(c, _)| c.id == *id);
             let columns = e.columns();
@@ -345,6 +348,15 @@ fn below_groups(plan: Plan, e: Expr) -> Plan {
         }
         Plan::Sort { input, keys, fetch } => Plan::Sort { input: below_groups(*input, e).into(), keys, fetch },
         Plan::Filter { input, predicate } => Plan::Filter { input: below_groups(*input, e).into(), predicate },
+        Plan::Distinct { input } => Plan::Distinct { input: below_groups(*input, e).into() },
+        Plan::LimitBy { input, keys, cut } => Plan::LimitBy { input: below_groups(*input, e).into(), keys, cut },
+        Plan::Union { inputs, columns } => {
+            let each = |own: Plan| match over_keys(&own, &e) {
+                Some(_) => below_groups(own, e.clone()),
+                None => Plan::Filter { input: own.into(), predicate: e.clone() },
+            };
+            Plan::Union { inputs: inputs.into_iter().map(each).collect(), columns }
+        }
         Plan::Totals { input, sums, states, sets } => {
             Plan::Totals { input: below_groups(*input, e).into(), sums, states, sets }
         }

@@ -40,6 +40,9 @@ fn copy(plan: &mut Plan, e: &Expr) -> bool {
         }
         Plan::Filter { input, predicate } => !predicate.depends_on_order() && copy(input, e),
         Plan::Sort { input, keys, fetch: None } => !keys.iter().any(|k| k.expr.depends_on_order()) && copy(input, e),
+        Plan::Window { calls, .. } if calls.iter().flat_map(|(_, call, _)| &call.args).any(Expr::depends_on_order) => {
+            false
+        }
         Plan::Window { input, partition: keys, .. } | Plan::LimitBy { input, keys, .. } if decide(keys, e) => {
             if !copy(input, e) {
                 let rows = std::mem::replace(&mut **input, Plan::One);

@@ -71,7 +71,7 @@ impl Binder<'_> {
             let expr = listed.map(|id| Expr::column(*id, key.expr.ty.clone())).unwrap_or(key.expr);
             sort_keys(expr, key.descending, key.nulls_first, &mut flat, self)?;
         }
-        let mut place = |e: Expr, exprs: &mut Vec<(Col, Expr)>| {
+        let mut place = |e: Expr, is_filled: bool, exprs: &mut Vec<(Col, Expr)>| {
             if e.as_literal().is_some() {
                 return e;
             }
@@ -80,10 +80,10 @@ impl Binder<'_> {
                 return Expr::column(*id, e.ty);
             }
             if distinct {
-                // What follows from the list is computed behind DISTINCT.
+                // What follows from the list is computed behind DISTINCT. WITH FILL needs a column to make values of.
                 let seen: BTreeSet<ColId> = exprs.iter().map(|(c, _)| c.id).collect();
                 let out = e.rewrite(&mut |x| known.get(&x.key()).map(|id| Expr::column(*id, x.ty.clone())));
-                if out.columns().iter().all(|c| seen.contains(c)) {
+                if out.columns().iter().all(|c| seen.contains(c)) && (!is_filled || out.as_column().is_some()) {
                     return out;
                 }
             }
@@ -93,7 +93,7 @@ impl Binder<'_> {
             Expr::column(id, e.ty)
         };
         for (i, key) in flat.into_iter().enumerate() {
-            let expr = place(key.expr, &mut exprs);
+            let expr = place(key.expr, fills.iter().any(|(place, _)| *place == i), &mut exprs);
             if expr.as_literal().is_none() {
                 // Keys that are constants are left out.
                 fills.iter_mut().filter(|(place, _)| *place == i).for_each(|(place, _)| *place = keys.len());
@@ -101,7 +101,7 @@ impl Binder<'_> {
             }
         }
         let by: Option<Vec<Expr>> =
-            clauses.limit_by.map(|keys| keys.into_iter().map(|e| place(e, &mut exprs)).collect());
+            clauses.limit_by.map(|keys| keys.into_iter().map(|e| place(e, false, &mut exprs)).collect());
         let range = clauses.range.map(|both| both.map(|e| self.over_list(&e, &mut known, &mut exprs)));
         written.names = self.carried_along(clauses.interpolated, &outputs, (&known, &sorted), &mut exprs);
         let cut = self.cut(sel.offset.as_ref(), sel.limit.as_ref(), constants)?;

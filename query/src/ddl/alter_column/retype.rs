@@ -14,11 +14,27 @@ use std::sync::Arc;
 impl Columns<'_> {
     /// A column of another type is a new one; rows from before have the old one's values, converted.
     pub(super) fn retype(&self, t: &mut TableSchema, i: usize, old: ColumnDef, next: ColumnDef) -> Result<()> {
+        // Of several types in one statement the last counts, and is that of the column which the table had.
+        if self.table.column(old.id).is_none()
+            && let Some(first) = old.former.and_then(|id| self.table.column(id)).filter(|c| !c.hidden)
+        {
+            t.given_ids = t.next_column();
+            // Both stand behind `i`.
+            t.columns.retain(|c| c.id != first.id && Some(c.id) != old.since);
+            let next = ColumnDef { id: first.id, since: first.since, former: first.former, ..next };
+            if next.ty == first.ty {
+                *at(t, i)? = next;
+                return Ok(());
+            }
+            return self.retype(t, i, ColumnDef { name: old.name, ..first.clone() }, next);
+        }
         if in_key(t, &old) {
             // An expression may know a time by its zone, and an Enum's members by name or have them in its own type.
             let alike = keeps_members(&old.ty, &next.ty) && keeps_zone(&old.ty, &next.ty);
             let differs = |c: &ColumnDef| !alike || c.ty.to_string().contains("Enum");
-            let is_made = |c: &ColumnDef| c.hidden && c.default.as_deref().is_some_and(|text| reads(text, &old.name));
+            let is_made = |c: &ColumnDef| {
+                c.hidden && !t.is_former(c.id) && c.default.as_deref().is_some_and(|text| reads(text, &old.name))
+            };
             let read = t.columns.iter().any(|c| is_made(c) && differs(c));
             // Partitions are known by their values as they are shown.
             let renames = t.partition_key.contains(&old.id) && !alike;
@@ -62,7 +78,7 @@ impl Columns<'_> {
             Some(Err(_)) if self.takes_back(&old, &next.ty) => true,
             Some(Err(e)) => return Err(not_converted(e, &old, &next.ty)),
             Some(Ok(())) => false,
-            // Of several types in one statement the last counts.
+            // The column came in this statement, or its table has no rows of its own.
             None => old.former.is_some(),
         };
         let mut former = ColumnDef { hidden: true, undone, role: None, codec: None, ttl: None, ..old };

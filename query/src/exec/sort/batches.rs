@@ -22,7 +22,8 @@ const SMALL: u64 = BATCH_ROWS as u64;
 
 /// The picked rows of some batches, which are copied as they are asked for.
 pub(super) fn gathered(sort: &Sort, batches: Vec<RecordBatch>, picks: Vec<Pick>) -> Batches {
-    let (env, most_rows, most_bytes) = (Arc::clone(&sort.env), sort.env.settings.batch_rows().max(ROWS), sort.batch_bytes());
+    let (env, most_rows, most_bytes) =
+        (Arc::clone(&sort.env), sort.env.settings.batch_rows().max(ROWS), sort.batch_bytes());
     let mut given = 0;
     let parts = std::iter::from_fn(move || {
         let (first, others) = picks[given..].split_first()?;
