@@ -105,13 +105,18 @@ fn wal_error(e: &WalError) -> Error {
 impl Engine {
     /// Opens or creates the folder and starts its groups; they have recovered after [`Engine::recover`].
     pub(crate) async fn open(env: &Env, setup: Setup, poison: Poison) -> Result<Engine> {
-        // A copy of the folder that kept its links has a LOCK of its own, and the same log.
-        let locks = [env.disk.lock("LOCK"), env.disk.lock_folder("wal"), env.disk.lock_folder("groups")];
-        let locks = locks.into_iter().collect::<olly_env::Result<Vec<_>>>().map_err(|e| disk_error(&e))?;
+        let mut locks = vec![env.disk.lock("LOCK").map_err(|e| disk_error(&e))?];
         let known = Identity::read(env)?;
         if known.is_none() {
             identity::check_new(env)?;
             enough_space(env, &setup)?;
+        }
+        // A copy of the folder that kept its links has a LOCK of its own, and the same log.
+        for dir in ["wal", "groups"] {
+            if known.is_none() {
+                olly_env::disk::create_dir_durably(&*env.disk, dir).map_err(|e| disk_error(&e))?;
+            }
+            locks.push(env.disk.lock_folder(dir).map_err(|e| disk_error(&e))?);
         }
         identity::remove_spills(env)?;
         let wal_options = WalOptions { create: known.is_none(), ..setup.wal.clone() };

@@ -198,12 +198,9 @@ def test_a_new_folder_is_closed_to_others_and_held_without_its_lock_file(own):
 
 
 def test_a_copy_whose_log_is_a_link_to_that_of_a_running_node_does_not_start(own, tmp_path):
-    server, elsewhere, copy = own().start(), tmp_path / "nvme", tmp_path / "copy"
-    assert server.stop() == 0
-    (server.data / "wal").rename(elsewhere)
-    (server.data / "wal").symlink_to(elsewhere)
-    shutil.copytree(server.data, copy, symlinks=True)
-    server.start()
+    server, copy = own().start(), tmp_path / "copy"
+    shutil.copytree(server.data, copy, ignore=shutil.ignore_patterns("wal", "groups"))
+    (copy / "wal").symlink_to(server.data / "wal")
     said = refused("server", "--data", copy, *OFF)
     assert "in use by another process" in said and "wal" in said, said
 

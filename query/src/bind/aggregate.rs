@@ -56,7 +56,7 @@ impl<'a> Binder<'a> {
                 return Err(Error::new(Code::UnknownAggregateFunction, text));
             }
         }
-        let distinct = f.name.starts_with("countDistinct") || f.name.starts_with("COUNTDistinct");
+        let distinct = super::expr::behind_count_distinct(&f.name).is_some();
         let settings = self.settings();
         let with_if = settings.bool_or("rewrite_count_distinct_if_with_count_distinct_implementation", false)?;
         // With other combinators ClickHouse counts exactly.

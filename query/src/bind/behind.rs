@@ -6,7 +6,6 @@ use crate::engine::Used;
 use crate::exec::TableRows;
 use crate::expr::{Expr, repeat};
 use crate::func::EvalContext;
-use crate::insert::{blank, nested_of};
 use crate::plan::{Col, Plan, Scan};
 use crate::sql::{ParseOptions, ast, parse_statement};
 use olly_types::port::Access;
@@ -382,12 +381,8 @@ impl<'a> Binder<'a> {
         let text = if given { column.default.clone() } else { without_default(schema, column) };
         // Where the column has only changed its type, no row is without a value.
         let is_young = chain.last().is_some_and(|(_, since)| since.is_some());
-        let blanks = if is_young && text.is_none() { self.as_long_as_stored(scan, schema, column)? } else { None };
-        let mut value = match (text.as_deref().filter(|_| is_young), blanks) {
-            (Some(text), _) => {
-                cast(self.stored_default(schema, table, &column.name, text, s)?, &typed(column), context)?
-            }
-            (_, Some(blanks)) => blanks,
+        let mut value = match text.as_deref().filter(|_| is_young) {
+            Some(text) => cast(self.stored_default(schema, table, &column.name, text, s)?, &typed(column), context)?,
             // What a part without the column gives.
             _ if chain.len() == 1 => return Ok(read(column)),
             _ => Expr::literal(Value::default_of(&column.ty), typed(column)),
@@ -413,27 +408,6 @@ impl<'a> Binder<'a> {
             };
         }
         if value.ty == typed(column) { Ok(value) } else { cast(value, &typed(column), context) }
-    }
-
-    /// The oldest array of a Nested, in rows from before it: as long as those that a later statement has stored there. The younger
-    /// ones go by it (see [`without_default`]). None of another column.
-    fn as_long_as_stored(
-        &self,
-        scan: &Rc<RefCell<Scan>>,
-        schema: &TableSchema,
-        column: &ColumnDef,
-    ) -> Result<Option<Expr>> {
-        let (Some(own), Type::Array(item)) = (nested_of(column), &column.ty) else { return Ok(None) };
-        let context = &self.env.context;
-        let others = schema.stored_columns().filter(|c| c.id != column.id && nested_of(c) == Some(own));
-        let arrays = others.flat_map(|c| schema.lineage(c)).filter(|c| matches!(c.ty, Type::Array(_)));
-        let mut lengths = arrays.map(|c| call_named("length", vec![self.raw(scan, c).expr()], context));
-        let Some(first) = lengths.next() else { return Ok(None) };
-        let length = lengths.try_fold(first?, |a, b| call_named("greatest", vec![a, b?], context))?;
-        let ty = context.stored_type(&column.ty);
-        let empty = Expr::literal(Value::default_of(&ty), ty.clone());
-        let filler = Expr::literal(crate::func::filler(item), context.stored_type(item));
-        cast(call_named("arrayResize", vec![empty, length, filler], context)?, &ty, context).map(Some)
     }
 
     /// A column's default for rows that are stored. What was given for EPHEMERAL columns is gone: they have their own defaults.
@@ -495,6 +469,7 @@ fn retyped(value: Expr, to: &Type, context: &EvalContext) -> Result<Expr> {
 /// What rows from before have in a column without a default: one that came to a Nested as many elements as those of its columns that were there.
 /// None: what its type has.
 fn without_default(schema: &TableSchema, column: &ColumnDef) -> Option<String> {
+    use crate::insert::{blank, nested_of};
     if crate::func::filler(&column.ty) != Value::default_of(&column.ty) {
         return Some(blank(&column.ty, None));
     }

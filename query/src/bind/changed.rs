@@ -172,6 +172,7 @@ impl Binder<'_> {
             values.extend(self.written_with(&schema, def));
         }
         self.keep_nested(&schema, &mut values, &mut scope)?;
+        self.complete_nested(&schema, &scan, &mut values, &mut scope)?;
         if !scope.pending.is_empty() {
             return Err(Error::new(Code::UnexpectedExpression, "arrayJoin is not allowed in mutations"));
         }
@@ -272,6 +273,33 @@ impl Binder<'_> {
         Ok(())
     }
 
+    /// Adds to the values for some arrays of a Nested those without a default that came later than a row, as long as these. Such an
+    /// array is read by the length of an older one, which may go or be empty.
+    fn complete_nested(
+        &self,
+        schema: &TableSchema,
+        scan: &Rc<RefCell<Scan>>,
+        values: &mut BTreeMap<ColumnId, Expr>,
+        s: &mut Scope<'_>,
+    ) -> Result<()> {
+        let context = &self.env.context;
+        let is_young = |c: &ColumnDef| schema.lineage(c).last().is_some_and(|first| first.since.is_some());
+        let is_blank = |c: &ColumnDef| c.is_stored() && c.default.is_none() && c.ttl.is_none() && is_young(c);
+        for (place, def) in readable(schema).enumerate().filter(|(_, c)| is_blank(c)) {
+            let (Some(name), Type::Array(item)) = (nested_of(def), &def.ty) else { continue };
+            let given = values.iter().find(|(id, _)| schema.column(**id).and_then(nested_of) == Some(name));
+            let Some((_, given)) = given.filter(|_| !values.contains_key(&def.id)) else { continue };
+            let read = self.source_column(s, 0, place)?;
+            let (ty, length) = (read.ty.clone(), call_named("length", vec![given.clone()], context)?);
+            let filler = Expr::literal(crate::func::filler(item), context.stored_type(item));
+            let blanks = cast(call_named("arrayResize", vec![read.clone(), length, filler], context)?, &ty, context)?;
+            let value = call_named("if", vec![self.was_written(scan, schema, def.id)?, read, blanks], context)?;
+            values.insert(def.id, cast(value, &ty, context)?);
+            values.extend(self.written_with(schema, def));
+        }
+        Ok(())
+    }
+
     /// All stored columns of some rows, with the columns `ids` as they are read.
     pub(crate) fn as_read(
         &self,
@@ -306,6 +334,7 @@ impl Binder<'_> {
             values.insert(def.id, value);
             values.extend(self.written_with(&schema, def));
         }
+        self.complete_nested(&schema, &scan, &mut values, &mut scope)?;
         let mut exprs = vec![(place.clone(), place.expr())];
         exprs.extend(schema.stored_columns().map(|def| self.rewritten(&scan, def, values.remove(&def.id))));
         let columns = outputs(exprs.iter().map(|(col, _)| col));

@@ -496,10 +496,16 @@ impl<'a> Binder<'a> {
     }
 }
 
+/// The other combinators of a name that begins as `count(DISTINCT …)` does, with `count` in any case.
+pub(super) fn behind_count_distinct(name: &str) -> Option<&str> {
+    let (count, rest) = name.split_at_checked("count".len())?;
+    rest.strip_prefix("Distinct").filter(|_| count.eq_ignore_ascii_case("count"))
+}
+
 /// The name by which the aggregate is looked up.
 pub(crate) fn aggregate_name(f: &ast::FunctionCall) -> String {
     // `count(DISTINCT x)` is `countDistinct(x)` to the parser; ClickHouse answers it by uniqExact.
-    match f.name.strip_prefix("countDistinct").or_else(|| f.name.strip_prefix("COUNTDistinct")) {
+    match behind_count_distinct(&f.name) {
         // A state is one of the function that it names.
         Some(rest) if !rest.contains("State") && !rest.contains("Merge") => format!("uniqExact{rest}"),
         _ => f.name.clone(),

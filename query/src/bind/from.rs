@@ -42,7 +42,7 @@ impl<'a> Binder<'a> {
             using_names_differ(from)?;
         }
         let first = |s: &mut Scope<'q>| self.numbering(&from.first, s, |s| self.table_in(&from.first, s));
-        let (mut plan, source) = self.with_block_size(s, first)?;
+        let (mut plan, source) = self.with_block_size(from, s, first)?;
         s.sources.push(if from.rest.is_empty() { source } else { identified(&from.first, source, &s.outer) });
         for element in &from.rest {
             self.count_step(s.items.len())?;

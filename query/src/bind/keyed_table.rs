@@ -209,8 +209,13 @@ impl Binder<'_> {
         for (i, (key, name)) in keys.iter().zip(&own.keys).enumerate() {
             let key = self.expr(key, s)?;
             let wanted = schema.column_named(name).map_or(Type::Nothing, |c| c.ty.clone());
-            // A time is the same key in any zone.
-            if !key.ty.base().equals_but_for_zones(wanted.base()) {
+            // A time is the same key in any zone, and a text with or without a dictionary.
+            if !key
+                .ty
+                .without_inner_dictionaries()
+                .base()
+                .equals_but_for_zones(wanted.without_inner_dictionaries().base())
+            {
                 let text = format!(
                     "Type mismatch in joinGet key {i}: found type {}, while the needed type is {wanted}",
                     key.ty

@@ -211,7 +211,11 @@ fn has_letters(name: &str) -> bool {
         let rest = name.strip_prefix("parsedatetime").and_then(|rest| rest.strip_prefix(bits));
         matches!(rest, Some("" | "ornull" | "orzero"))
     });
-    parses || matches!(name, "formatdatetime" | "date_format" | "str_to_date" | "fromunixtimestamp" | "from_unixtime")
+    parses
+        || matches!(
+            name,
+            "formatdatetime" | "date_format" | "str_to_date" | "fromunixtimestamp" | "from_unixtime" | "to_unixtime"
+        )
 }
 
 /// Functions whose results have a wider range by `enable_extended_results_for_datetime_functions`.

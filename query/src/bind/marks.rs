@@ -29,7 +29,7 @@ pub(super) fn are_needed(sel: &ast::Select) -> bool {
 }
 
 /// Whether it is a call of `arrayJoin`, which asks for them too.
-pub(super) fn joins_array(e: &ast::Expr) -> bool {
+pub(crate) fn joins_array(e: &ast::Expr) -> bool {
     let ast::ExprKind::Function(f) = &e.kind else { return false };
     f.name.eq_ignore_ascii_case("arrayJoin") || f.name.eq_ignore_ascii_case("unnest")
 }

@@ -115,6 +115,7 @@ pub(crate) use in_set::integer_range;
 pub(crate) use keyed_table::unique_keys;
 pub use literal::literal;
 pub(crate) use literal::literal_type;
+pub(crate) use marks::joins_array;
 pub(crate) use parameter::with_parameters;
 pub(crate) use scope::Scope;
 pub use shards::tables_of_merge;
@@ -341,6 +342,7 @@ impl<'a> Binder<'a> {
                 self.unions.set(unions + usize::from(self.depth.get() == unions + 1));
                 let bound = self.union(chain, outer, with);
                 self.unions.set(unions);
+                self.given_block.set(None);
                 bound
             }
         });

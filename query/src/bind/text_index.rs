@@ -6,8 +6,9 @@ use super::marks::unmarked;
 use super::{Binder, Scope};
 use crate::bind::Clause;
 use crate::expr::Expr;
-use crate::sql::display::format_expr;
+use crate::sql::display::{format_expr, write_ident};
 use crate::sql::{ast, expression_of};
+use olly_types::port::Access;
 use olly_types::schema::{IndexDef, TableSchema};
 use olly_types::{Error, Result, Type, Value};
 use std::rc::Rc;
@@ -112,15 +113,19 @@ impl Binder<'_> {
         matters: &dyn Fn(&TextIndex) -> bool,
         s: &mut Scope<'_>,
     ) -> Result<Option<TextIndex>> {
-        let all_values = match f.args.first().map(|e| &e.kind) {
+        // A map that is younger than some rows, or has a TTL, is no plain column: it is known by how it is written.
+        let written = match f.args.first().map(|e| &e.kind) {
             Some(ast::ExprKind::Function(get)) if get.name == "arrayElement" => {
-                get.args.first().map(|map| format!("mapValues({})", format_expr(map)))
+                get.args.first().map(format_expr).filter(|map| !s.aliases.contains_key(map))
             }
             _ => None,
         };
         let schema = |scan: &Rc<std::cell::RefCell<crate::plan::Scan>>| Arc::clone(scan.borrow().snapshot.schema());
         for table in 0..s.sources.len() {
             let Some(own) = s.sources.get(table).and_then(|source| source.scan.as_ref()).map(schema) else { continue };
+            let scan = s.sources.get(table).and_then(|source| source.scan.as_ref());
+            let map = scan.and_then(|scan| map_of(&unmarked(itself(text)), &scan.borrow())).or_else(|| written.clone());
+            let all_values = map.map(|map| format!("mapValues({map})"));
             for index in TextIndex::all(&own).filter(matters) {
                 if all_values.as_ref() == Some(&index.expression)
                     || self.table_expression(table, &index.name, &index.expression, s)?.key()
@@ -157,6 +162,18 @@ impl Binder<'_> {
             None => Ok(None),
         }
     }
+}
+
+/// The map of the scan's table of which the text is the value of a key, as an index names it.
+fn map_of(text: &Expr, scan: &crate::plan::Scan) -> Option<String> {
+    let whole = text.call("arrayElement").and_then(<[Expr]>::first);
+    let id = whole.unwrap_or(text).as_column()?;
+    let (_, read, _) = scan.columns.iter().find(|(own, ..)| *own == id)?;
+    let is_value = whole.is_some() || matches!(read.access, Access::MapValue(_));
+    let map = scan.snapshot.schema().column(read.column).filter(|_| is_value)?;
+    let mut name = String::new();
+    write_ident(&mut name, &map.name);
+    Some(name)
 }
 
 /// A text without the calls that ClickHouse has taken away when it looks for an index.

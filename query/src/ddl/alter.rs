@@ -40,9 +40,11 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     if !env.settings.bool_or("allow_non_metadata_alters", true)? {
         only_definition(env, &table, &a.commands)?;
     }
+    partition::follow_each_other(&a.commands)?;
+    let detaches = a.commands.iter().any(|c| matches!(c, AlterCommand::DetachPartition { .. }));
     let clears_rows = |command: &AlterCommand| {
         let AlterCommand::ClearColumn { column, .. } = command else { return false };
-        is_cleared_by_rows(env, &table, &column.value)
+        detaches || is_cleared_by_rows(env, &table, &column.value)
     };
     let all: Vec<(bool, &AlterCommand)> = a.commands.iter().map(|c| (of_rows(c) || clears_rows(c), c)).collect();
     if all.iter().skip(1).any(|(of_rows, _)| !of_rows) {
@@ -50,7 +52,7 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     }
     // As in ClickHouse: those of one kind that follow each other are done together.
     let mut done = 0;
-    for some in all.chunk_by(|a, b| a.0 == b.0) {
+    for some in all.chunk_by(|a, b| a.0 == b.0 && partition::is_one(a.1) == partition::is_one(b.1)) {
         let commands: Vec<&AlterCommand> = some.iter().map(|(_, command)| *command).collect();
         let are_of_rows = some.iter().all(|(of_rows, _)| *of_rows);
         of_one_kind(env, &table, &commands, are_of_rows).map_err(|e| match done {
@@ -184,30 +186,29 @@ fn is_retimed(before: &TableSchema, after: &TableSchema) -> bool {
     })
 }
 
-/// Commands that change rows. Where one is refused, none has changed any.
+/// Commands that change rows: all of partitions, or all mutations. Where one is refused, none has changed any.
 fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&AlterCommand]) -> Result<()> {
-    let (partitions, mutations): (Vec<_>, Vec<_>) = commands.iter().copied().partition(|c| partition::is_one(c));
-    mutations.iter().try_for_each(|command| guards::mutation(table, command))?;
-    let later = usize::from(mutations.is_empty());
-    partitions.iter().skip(later).try_for_each(|command| partition::check(env, table, command))?;
-    if !mutations.is_empty() {
-        let own = mutate::with_rows(env, table);
-        mutate::commands(env, table, &mutations, format_alter_command)?;
-        super::expire::behind_updates(env, table, &mutations);
-        let whole = mutations.iter().copied().find(|c| matches!(c, AlterCommand::MaterializeTtl { partition: None }));
-        if let (Some(command), Ok(own)) = (whole, own)
-            && !own.earlier_ttls.is_empty()
-        {
-            let _turn = turns::of_definition(env, &own)?;
-            // The TTL holds for all rows now, unless another has come meanwhile.
-            if as_it_is(env, &own)?.earlier_ttls == own.earlier_ttls {
-                let noted = define(env, &own, &[command]);
-                // Of a shared table that is for the operator to say: a tenant's own rows are done.
-                noted.or_else(|e| if e.code == Code::AccessDenied { Ok(()) } else { Err(e) })?;
-            }
+    if commands.iter().all(|command| partition::is_one(command)) {
+        commands.iter().skip(1).try_for_each(|command| partition::check(env, table, command))?;
+        return super::one_by_one(commands, |command| partition::command(env, table, command));
+    }
+    commands.iter().try_for_each(|command| guards::mutation(table, command))?;
+    let own = mutate::with_rows(env, table);
+    mutate::commands(env, table, commands, format_alter_command)?;
+    super::expire::behind_updates(env, table, commands);
+    let whole = commands.iter().copied().find(|c| matches!(c, AlterCommand::MaterializeTtl { partition: None }));
+    if let (Some(command), Ok(own)) = (whole, own)
+        && !own.earlier_ttls.is_empty()
+    {
+        let _turn = turns::of_definition(env, &own)?;
+        // The TTL holds for all rows now, unless another has come meanwhile.
+        if as_it_is(env, &own)?.earlier_ttls == own.earlier_ttls {
+            let noted = define(env, &own, &[command]);
+            // Of a shared table that is for the operator to say: a tenant's own rows are done.
+            noted.or_else(|e| if e.code == Code::AccessDenied { Ok(()) } else { Err(e) })?;
         }
     }
-    super::one_by_one(&partitions, |command| partition::command(env, table, command))
+    Ok(())
 }
 
 /// Whether a command changes rows, not the definition.

@@ -29,6 +29,8 @@ pub(super) struct Columns<'a> {
     renamed: Vec<String>,
     /// Names of those that it modified.
     modified: Vec<String>,
+    /// Those whose default was given, or converted to another type.
+    defaulted: Vec<String>,
     /// Columns that it dropped, each with what read it then.
     dropped: Vec<(ColumnDef, Vec<String>)>,
 }
@@ -75,7 +77,15 @@ pub(super) fn to_clear(t: &TableSchema, if_exists: bool, name: &str) -> Result<V
 
 impl<'a> Columns<'a> {
     pub fn new(env: &'a Arc<QueryEnv>, table: &'a TableSchema) -> Columns<'a> {
-        Columns { env, table, added: Vec::new(), renamed: Vec::new(), modified: Vec::new(), dropped: Vec::new() }
+        Columns {
+            env,
+            table,
+            added: Vec::new(),
+            renamed: Vec::new(),
+            modified: Vec::new(),
+            defaulted: Vec::new(),
+            dropped: Vec::new(),
+        }
     }
 
     /// Does a command; false where it is none on columns.
@@ -89,6 +99,7 @@ impl<'a> Columns<'a> {
             AddColumn { column, .. } | ModifyColumn { column, .. } if column.collate.is_some() => {
                 return Err(Error::unsupported("COLLATE in ALTER"));
             }
+            command if self.is_ignored(command) => {}
             AddColumn { if_not_exists, column, position } => self.add(t, *if_not_exists, column, position.as_ref())?,
             DropColumn { if_exists, column } => self.drop(t, *if_exists, &column.value)?,
             ClearColumn { if_exists, column, partition } => {
@@ -128,6 +139,22 @@ impl<'a> Columns<'a> {
             _ => return Ok(false),
         }
         Ok(true)
+    }
+
+    /// Whether IF EXISTS or IF NOT EXISTS makes nothing of a command. ClickHouse asks the table as it was before the statement.
+    fn is_ignored(&self, command: &AlterCommand) -> bool {
+        use AlterCommand::*;
+        let had = |name: &ast::Ident| !meant(self.table, &name.value).is_empty();
+        match command {
+            AddColumn { if_not_exists: true, column, .. } => had(&column.name),
+            ModifyColumn { if_exists: true, column, .. } => !had(&column.name),
+            DropColumn { if_exists: true, column }
+            | ClearColumn { if_exists: true, column, .. }
+            | CommentColumn { if_exists: true, column, .. }
+            | ModifyColumnRemove { if_exists: true, column, .. }
+            | RenameColumn { if_exists: true, from: column, .. } => !had(column),
+            _ => false,
+        }
     }
 
     fn add(
@@ -258,6 +285,15 @@ impl<'a> Columns<'a> {
             return Err(renamed_and_modified(name));
         }
         self.modified.push(name.clone());
+        let had_default = self.table.column_named(name).is_some_and(|c| c.default.is_some());
+        if column.default.is_some() || column.data_type.is_some() && had_default {
+            if self.defaulted.contains(name) {
+                let text =
+                    format!("Multiple expressions for alias {name}: give it a default and a type in one MODIFY COLUMN");
+                return Err(Error::new(Code::MultipleExpressionsForAlias, text));
+            }
+            self.defaulted.push(name.clone());
+        }
         let old = at(t, i)?.clone();
         let mut next = old.clone();
         if let Some(ty) = &column.data_type {
@@ -356,6 +392,12 @@ impl<'a> Columns<'a> {
             return Err(forbidden("RENAME", from));
         }
         super::fold::keeps(t, "RENAME", from)?;
+        // Another column might get the name in the same statement.
+        let has_key = |query: &str| super::projection::projection_keys(query).1.iter().any(|key| reads(key, from));
+        if let Some(p) = t.projections.iter().find(|p| has_key(&p.query)) {
+            let text = format!("Trying to ALTER RENAME {from} column which is a part of projection {}", p.name);
+            return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
+        }
         let others = namesakes(&t.columns, &column);
         self.renamed.push(to.to_string());
         self.added.iter_mut().filter(|name| name.as_str() == from).for_each(|name| *name = to.to_string());

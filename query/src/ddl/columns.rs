@@ -327,7 +327,7 @@ pub(super) fn given_by(command: &ast::AlterCommand) -> Option<&ast::Expr> {
 pub(super) fn of_one_row(e: &ast::Expr, place: &str, of_subquery: Code, of_array_join: Code) -> Result<()> {
     let (code, what) = match &e.kind {
         ast::ExprKind::Subquery(_) => (of_subquery, "subqueries"),
-        ast::ExprKind::Function(f) if f.name.eq_ignore_ascii_case("arrayJoin") => (of_array_join, "array joins"),
+        _ if crate::bind::joins_array(e) => (of_array_join, "array joins"),
         _ => {
             let mut checked = Ok(());
             for_each_child(e, &mut |part| {

@@ -67,8 +67,8 @@ pub(super) fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> 
 
 /// 524 for a column that a materialized view reads of the rows that are inserted, by its name or by `*`: its table would get defaults.
 pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableSchema, column: &str) -> Result<()> {
-    // One that the same ALTER adds under that name is another column.
-    let is_new = |c: &ColumnDef| *c.name == *column && table.column(c.id).is_none();
+    // One that gets that name in the same ALTER is another column.
+    let is_new = |c: &ColumnDef| *c.name == *column && table.column(c.id).is_none_or(|old| old.name != c.name);
     let mut next = next.clone();
     next.columns = next.columns.iter().filter(|c| !is_new(c)).cloned().collect();
     for v in env.shared.catalog.views_of(&table.database, &table.name) {

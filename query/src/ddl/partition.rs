@@ -48,6 +48,15 @@ pub(super) fn is_one(command: &AlterCommand) -> bool {
     )
 }
 
+/// 392 where another command stands between two of partitions.
+pub(super) fn follow_each_other(commands: &[AlterCommand]) -> Result<()> {
+    let runs = commands.chunk_by(|a, b| is_one(a) == is_one(b)).filter(|run| run.iter().any(is_one));
+    if runs.count() > 1 {
+        return Err(Error::new(Code::QueryIsProhibited, "Partition commands must be sequential in alter query"));
+    }
+    Ok(())
+}
+
 fn partitioned(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Arc<TableSchema>> {
     let own = with_rows(env, table)?;
     if !own.engine.is_merge_tree() {

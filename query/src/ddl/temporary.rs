@@ -2,7 +2,7 @@
 //!
 //! Invariant: a command's queries see the rows from before it, and a statement that fails leaves the table as it was.
 
-use super::alter::altered;
+use super::alter::{altered, of_rows};
 use super::columns::refuse;
 use super::create::{definition, fill_table, unfinished_name};
 use super::mutate::updates;
@@ -94,14 +94,20 @@ pub(super) fn alter(env: &Arc<QueryEnv>, name: &str, commands: &[AlterCommand]) 
     let before = existing(env, name)?;
     refuse(before.schema.engine == Engine::View, "ALTER of a temporary view")?;
     let held = env.shared.budget.reserve(before.columns.iter().map(|(_, a)| value_bytes(a)).sum())?;
-    let done = commands.iter().try_for_each(|command| apply(env, &existing(env, name)?.schema, command));
+    let done = commands.chunk_by(|a, b| !of_rows(a) && !of_rows(b)).try_for_each(|some| {
+        let table = &existing(env, name)?.schema;
+        match some {
+            [command] if of_rows(command) => change_rows(env, table, command),
+            _ => define(env, table, &some.iter().collect::<Vec<_>>()),
+        }
+    });
     if done.is_err() {
         env.session.set_temporary(before, held);
     }
     done.map(|()| Outcome::Done)
 }
 
-fn apply(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {
+fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {
     let same = |c: &ColumnDef| Some(quoted(&c.name));
     match command {
         AlterCommand::Delete { partition: None, filter } => {
@@ -133,15 +139,17 @@ fn apply(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) 
             remake(env, table, &format!("WITH if({filter}, 1, 0) AS __is_meant "), &value, "1")
         }
         AlterCommand::MaterializeIndex { .. } | AlterCommand::MaterializeProjection { .. } => Ok(()),
-        command if super::alter::of_rows(command) => Err(Error::unsupported("this ALTER of a temporary table")),
-        command => {
-            show_marks(env, table);
-            let mut next = altered(env, table, &[command])?;
-            // From now on ClickHouse shows it, as in the statements that it stores.
-            super::table_settings::note_granularity(&mut next);
-            remake(env, &next, "", &|c: &ColumnDef| carried(table, &next, c), "1")
-        }
+        _ => Err(Error::unsupported("this ALTER of a temporary table")),
     }
+}
+
+/// Commands that change the definition, all at once: values go through no type in between.
+fn define(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&AlterCommand]) -> Result<()> {
+    show_marks(env, table);
+    let mut next = altered(env, table, commands)?;
+    // From now on ClickHouse shows it, as in the statements that it stores.
+    super::table_settings::note_granularity(&mut next);
+    remake(env, &next, "", &|c: &ColumnDef| carried(table, &next, c), "1")
 }
 
 /// The expression of a column of `next`, or of its mark, over the rows of `table`. None where it gets its default.

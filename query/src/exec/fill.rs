@@ -202,7 +202,7 @@ impl<'a> Out<'a> {
             bytes: 0,
             filled: vec![Vec::new(); places.filled.len()],
             interpolated: vec![Vec::new(); places.interpolated.len()],
-            full: env.settings.batch_rows().max(1),
+            full: env.settings.batch_rows(),
             batch: None,
             saved: None,
             picks: Vec::new(),

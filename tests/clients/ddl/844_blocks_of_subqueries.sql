@@ -20,3 +20,12 @@ SELECT sum(z) FROM (SELECT sleepEachRow(0.001) AS z FROM numbers(10) SETTINGS ma
 -- Each block has its own time, and one for all calls.
 SELECT uniq(t) FROM (SELECT nowInBlock64(9) AS t, sleep(0.001) AS z FROM numbers(3)) WHERE z = 0 SETTINGS max_block_size = 1;
 SELECT nowInBlock64(9) = nowInBlock64(9), nowInBlock64(9) >= now64(9), nowInBlock() >= now(), isConstant(nowInBlock()), nowInBlock(NULL);
+-- Behind a sort, a window or a join blocks are new ones, and a key of GROUP BY stays one.
+SELECT * FROM (SELECT runningDifference(number) FROM numbers(4) ORDER BY number DESC SETTINGS max_block_size = 100);
+SELECT neighbor(number, 1) FROM (SELECT number FROM numbers(4) SETTINGS max_block_size = 100) ORDER BY number DESC;
+SELECT runningDifference(number) FROM (SELECT number FROM numbers(4) SETTINGS max_block_size = 2) ORDER BY number;
+SELECT runningDifference(number) FROM (SELECT number, sum(number) OVER (ORDER BY number DESC) AS s FROM (SELECT number FROM numbers(4) SETTINGS max_block_size = 2)) WHERE s > 0;
+SELECT runningDifference(number) FROM (SELECT number FROM numbers(4) SETTINGS max_block_size = 2) AS a JOIN numbers(4) AS b USING number;
+SELECT runningDifference(number) FROM numbers(assumeNotNull((SELECT 4 SETTINGS max_block_size = 2)));
+SELECT blockSize(), count() FROM (SELECT number FROM numbers(10) SETTINGS max_block_size = 100) GROUP BY blockSize();
+SELECT runningDifference(number), count() FROM (SELECT number FROM numbers(10) SETTINGS max_block_size = 4) GROUP BY 1 ORDER BY 1;

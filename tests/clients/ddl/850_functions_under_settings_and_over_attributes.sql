@@ -35,3 +35,19 @@ INSERT INTO folded SELECT 1, initializeAggregation('anyState', m), groupUniqArra
 SELECT anyMerge(a), groupUniqArrayArrayMerge(b), maxMerge(c) FROM folded;
 OPTIMIZE TABLE folded FINAL;
 SELECT finalizeAggregation(a), finalizeAggregation(b), finalizeAggregation(c) FROM folded FINAL;
+SELECT toTypeName(anyMergeState(a)), toTypeName(maxMergeState(c)) FROM folded;
+CREATE TABLE j (k UInt8, a Array(LowCardinality(String))) ENGINE = Join(ANY, LEFT, a);
+INSERT INTO j VALUES (4, ['y']);
+SELECT joinGet('ddl.j', 'k', ['y']), joinGet('ddl.j', 'k', ['z']);
+-- A function is the same under all its names.
+SELECT Count(DISTINCT number, 1) AS n FROM numbers(3);
+SELECT Count(DISTINCT number) AS n FROM numbers(100000) SETTINGS count_distinct_implementation = 'uniqHLL12';
+SELECT TO_UNIXTIME('2020 05', '%Y %M') AS t SETTINGS formatdatetime_parsedatetime_m_is_month_name = 0;
+CREATE TABLE checked (a Array(UInt8), CONSTRAINT c CHECK unnest(a) > 0) ENGINE = Memory;
+-- And so is a map, for the tokenizer of its index.
+CREATE TABLE x (k UInt8, m Map(LowCardinality(String), String), n Map(String, String), INDEX i mapValues(m) TYPE text(tokenizer = 'array')) ENGINE = MergeTree ORDER BY k;
+INSERT INTO x VALUES (1, {'a': 'b c'}, {'a': 'b c'}), (2, {'a': 'b'}, {}), (3, {'a': 'b c', 'z': 'b'}, {});
+SELECT groupArray(k) FROM x WHERE hasAnyTokens(x.m['a'], 'b');
+SELECT groupArray(k) FROM x AS l WHERE hasAnyTokens(l.m['a'] AS v, 'b');
+WITH m AS z SELECT groupArray(k) FROM x WHERE hasAnyTokens(z['a'], 'b');
+SELECT k, n AS m FROM x WHERE hasAnyTokens(m['a'], 'b');

@@ -33,7 +33,8 @@ pub const STATE: Combinator = Combinator {
             [Type::AggregateFunction(state)] if inner.ends_with(MERGE.name) => {
                 let name = inner.name();
                 let merged = name.strip_suffix(MERGE.name).unwrap_or(&name);
-                Type::AggregateFunction(Arc::new(StateOf::new(merged, parameters, &state.arguments)))
+                let arguments: Vec<Type> = state.arguments.iter().map(Type::without_inner_dictionaries).collect();
+                Type::AggregateFunction(Arc::new(StateOf::new(merged, parameters, &arguments)))
             }
             // What is made of several sets is one.
             [state] if is_of_sets(&inner.name()) => state.clone(),

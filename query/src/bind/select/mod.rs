@@ -134,6 +134,8 @@ impl Binder<'_> {
         // Group keys before the list: aliases they use are bound without aggregates.
         let mut group = self.group_by(sel, &mut s)?;
         s.joined_for_groups.extend(s.pending.iter().map(|(id, ..)| *id));
+        // Functions of blocks in the list see the sorted rows.
+        s.read_block = s.read_block.filter(|_| sel.order_by.is_none() || s.has_groups);
         let mut items = self.list(sel, &replaced, &mut s)?;
         if self.sets_of_all(&items, &mut group, &mut s)? {
             items = self.list(sel, &replaced, &mut s)?;

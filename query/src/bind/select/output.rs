@@ -289,7 +289,8 @@ fn behind_sort(
         let mut random = false;
         e.visit(&mut |x| {
             if let ExprKind::Call { function, .. } = &x.kind {
-                random |= !function.deterministic && !function.depends_on_order && function.name != "throwIf";
+                let is_spared = ["throwIf", crate::func::internal::IN_BLOCKS.name].contains(&function.name);
+                random |= !function.deterministic && !function.depends_on_order && !is_spared;
             }
         });
         let stays = needed.contains(&c.id) || random || !goes(e);

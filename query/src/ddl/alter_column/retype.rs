@@ -73,7 +73,8 @@ impl Columns<'_> {
         )?;
         let has_rows = self.table.columns.iter().any(|c| c.id == old.id) && t.engine.has_rows();
         // Rows from before the column have no value to convert, but for that of a default which stays.
-        let all = old.default.is_some() && old.default == next.default && !old.blank;
+        let had = self.table.column(old.id).and_then(|c| c.default.as_ref());
+        let all = had.is_some() && had == next.default.as_ref() && !old.blank;
         let undone = match has_rows.then(|| self.convertible(&old, &next.ty, all)) {
             Some(Err(_)) if self.takes_back(&old, &next.ty) => true,
             Some(Err(e)) => return Err(not_converted(e, &old, &next.ty)),
