@@ -43,7 +43,8 @@ SELECT joinGet('ddl.j', 'k', ['y']), joinGet('ddl.j', 'k', ['z']);
 SELECT Count(DISTINCT number, 1) AS n FROM numbers(3);
 SELECT Count(DISTINCT number) AS n FROM numbers(100000) SETTINGS count_distinct_implementation = 'uniqHLL12';
 SELECT TO_UNIXTIME('2020 05', '%Y %M') AS t SETTINGS formatdatetime_parsedatetime_m_is_month_name = 0;
-CREATE TABLE checked (a Array(UInt8), CONSTRAINT c CHECK unnest(a) > 0) ENGINE = Memory;
+CREATE TABLE keyed (a Array(UInt8)) ENGINE = MergeTree ORDER BY unnest(a);
+CREATE TABLE filled (a Array(UInt8), b UInt8 DEFAULT UNNEST(a)) ENGINE = Memory;
 -- And so is a map, for the tokenizer of its index.
 CREATE TABLE x (k UInt8, m Map(LowCardinality(String), String), n Map(String, String), INDEX i mapValues(m) TYPE text(tokenizer = 'array')) ENGINE = MergeTree ORDER BY k;
 INSERT INTO x VALUES (1, {'a': 'b c'}, {'a': 'b c'}), (2, {'a': 'b'}, {}), (3, {'a': 'b c', 'z': 'b'}, {});
