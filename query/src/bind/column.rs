@@ -47,6 +47,9 @@ impl Binder<'_> {
                 candidates(source, names, false).iter().any(|(name, qualified)| *qualified && column(name))
             };
             if !s.sources.iter().any(of_table) {
+                if s.is_joined_again(merged, (t, c)) {
+                    return Err(ambiguous(names));
+                }
                 return Ok(Some(s.merged_value(merged)));
             }
         }

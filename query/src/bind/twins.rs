@@ -58,6 +58,18 @@ impl Scope<'_> {
         Ok(())
     }
 
+    /// Whether a later twin of a column's table has its name for itself, beside a key of USING that is not that column: of a RIGHT or FULL JOIN.
+    pub(super) fn is_joined_again(&self, key: &Merged, (table, column): (usize, usize)) -> bool {
+        let Some((own, name)) = self.sources.get(table).and_then(|own| Some((own, &own.columns.get(column)?.name)))
+        else {
+            return false;
+        };
+        let is_apart = |twin: &Source| !twin.using.iter().chain(&twin.equal).any(|same| **same == **name);
+        // A twin before the USING is among what that has made one.
+        let behind = self.sources.iter().skip_while(|source| !source.using.iter().any(|same| **same == **name));
+        key.stands != [(table, column)] && behind.filter(|other| other.is_twin(own)).any(is_apart)
+    }
+
     /// The key of USING that the names mean where they say both tables.
     pub(super) fn key_of_both(&self, names: &[&str]) -> Option<&Merged> {
         let [left, right] = self.sources.as_slice() else { return None };

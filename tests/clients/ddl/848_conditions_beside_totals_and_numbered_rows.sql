@@ -28,3 +28,5 @@ SELECT x FROM a AS a1 JOIN b USING (x) JOIN a AS a2 ON a2.x = a1.x + 1;
 SELECT x FROM a AS a1 LEFT JOIN b USING (x) LEFT JOIN a AS a2 ON a2.x = a1.x + 1 ORDER BY 1;
 SELECT x FROM a AS a1 JOIN b USING (x) JOIN b AS b2 ON b2.z = b.z + 1;
 SELECT x FROM a AS a1 JOIN a AS a2 USING (x) JOIN a AS a3 ON a3.x = a1.x + 1;
+SELECT x FROM a AS a1 FULL JOIN b USING (x) LEFT JOIN a AS a2 ON a2.x = a1.x + 1;
+SELECT x FROM a AS a1 RIGHT JOIN b USING (x) LEFT JOIN a AS a2 ON a2.x = a1.x + 1;
