@@ -77,7 +77,7 @@ pub use show::default_text;
 pub(crate) use subcolumns::subcolumns;
 pub(crate) use temporary::is_of_session;
 pub use text::{create_database_text, create_table_text, engine_full, key_list};
-pub(crate) use ttl::{check_rows as check_ttl_of_rows, fallible_terms as fallible_terms_of_ttl, time_of_all_rows};
+pub(crate) use ttl::{fallible_terms as fallible_terms_of_ttl, time_of_all_rows};
 pub use ttl_merges::ttl_merges;
 pub use turns::Turns;
 

@@ -15,16 +15,13 @@ use crate::bind::changed::{Partition, is_condition};
 use crate::bind::expiry::{has_passed, has_truly_passed};
 use crate::bind::ttl_groups::Grouping;
 use crate::exec::QueryEnv;
-use crate::expr::{Expr, ExprKind, eval, may_fail};
-use crate::func::Column;
+use crate::expr::{Expr, ExprKind};
 use crate::sql::ast::{self, StatementKind, TtlAction, TtlElement};
 use crate::sql::display::{format_expr, format_storage};
 use crate::sql::name::column_name;
 use crate::sql::rewrite::{columns_read, is_within, rename_column};
 use crate::sql::walk::find_call;
 use crate::sql::{ParseOptions, expression_of, parse_statement};
-use arrow::array::ArrayRef;
-use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, EarlierTtl, TableSchema, Ttl};
 use olly_types::{Code, ColumnId, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -256,29 +253,6 @@ pub(crate) fn fallible_terms(t: &TableSchema) -> Result<Vec<ast::Expr>> {
     let is_time = |name: &String| t.column_named(name).is_some_and(|c| c.ty.is_temporal());
     written.retain(|e| !columns_read(e).iter().all(is_time));
     Ok(written)
-}
-
-/// Fails where one of the [`fallible_terms`] does for these complete rows.
-pub(crate) fn check_rows(env: &QueryEnv, t: &TableSchema, rows: usize, columns: &[(ColumnId, ArrayRef)]) -> Result<()> {
-    let written = fallible_terms(t)?;
-    if written.is_empty() {
-        return Ok(());
-    }
-    let env = Arc::new(env.as_of_server()?);
-    let (mut names, mut values) = (Vec::new(), Vec::new());
-    for (def, array) in columns.iter().filter_map(|(id, array)| Some((t.column(*id).filter(|c| !c.hidden)?, array))) {
-        names.push((def.name.to_string(), env.context.stored_type(&def.ty)));
-        values.push(Column::Array(Arc::clone(array)));
-    }
-    for e in &written {
-        // What has no meaning over these columns, as an ALIAS, is not the fault of the rows.
-        if let Some(bound) = tried(Binder::new(&env, None).standalone(e, &names))?.filter(may_fail) {
-            let named =
-                |error: Error| Error { message: format!("{} (TTL {})", error.message, format_expr(e)), ..error };
-            eval(&bound, &values, rows, &env.context).map_err(named)?;
-        }
-    }
-    Ok(())
 }
 
 /// Whether all that the TTLs of a table name is there for who asks.

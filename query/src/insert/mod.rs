@@ -16,6 +16,7 @@ pub(crate) mod part_order;
 mod partitions;
 mod routing;
 mod statement;
+mod storable;
 mod structure;
 mod temporary;
 mod uncast;

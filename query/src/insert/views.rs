@@ -7,7 +7,8 @@
 use super::complete::Completer;
 use super::part_order::{is_small, sorted};
 use super::partitions::Touched;
-use super::write::{check_rows, stored};
+use super::storable::Storable;
+use super::write::stored;
 use crate::bind::{cast, query_of, unique_keys};
 use crate::engine::execute::with_binder;
 use crate::engine::{Block, Used};
@@ -501,7 +502,7 @@ fn section_of(
     }
     let completer = Completer::behind(&env, completing, last)?;
     let mut columns = completer.complete(&env, &block.into())?;
-    check_rows(&env, target, found, &columns)?;
+    Storable::of(&env, target)?.check(&env, found, &columns)?;
     Touched::within_limit(&env, target, found, &columns)?;
     super::arrival::stamp(target, &mut columns, super::arrival::numbers(env.shared.clock.now(), found))?;
     let batch = stored(target, found, &columns)?;

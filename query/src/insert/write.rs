@@ -2,8 +2,9 @@
 
 use super::complete::Completer;
 use super::ids::{BlockId, Ids, PIECE_BYTES, of_cancelled};
-use super::partitions::{Touched, check_keys};
+use super::partitions::Touched;
 use super::routing::{by_routing, is_routed_apart};
+use super::storable::Storable;
 use super::temporary::Added;
 use super::views::Followers;
 use crate::engine::{BlockSink, Given};
@@ -288,6 +289,7 @@ impl From<Arc<TableSchema>> for Destination {
 pub struct Writer {
     env: Arc<QueryEnv>,
     completer: Completer,
+    storable: Storable,
     ids: Option<Ids>,
     spread: Spread,
     followers: Arc<Followers>,
@@ -299,18 +301,6 @@ pub struct Writer {
     pub(super) file: Option<super::file::FileSink>,
     rows: u64,
     bytes: u64,
-}
-
-/// Refuses complete rows on which a later flush, folding or TTL merge would fail: none of these has a client to tell.
-pub(super) fn check_rows(
-    env: &QueryEnv,
-    table: &TableSchema,
-    rows: usize,
-    columns: &[(ColumnId, ArrayRef)],
-) -> Result<()> {
-    check_keys(env, table, columns)?;
-    super::fold::check_marks(env, table, columns)?;
-    crate::ddl::check_ttl_of_rows(env, table, rows, columns)
 }
 
 impl Writer {
@@ -326,8 +316,9 @@ impl Writer {
         let may_be_tied = !temporary && (!is_routed_apart(&schema) || schema.fold.is_some());
         let home = if may_be_tied { super::views::home_of(&env, &schema, followed) } else { None };
         let temporary = (temporary && schema.engine.has_rows()).then(|| Added::new(&env));
+        let storable = Storable::of(&env, &schema)?;
         let completer = Completer::behind(&env, completing, schema)?;
-        Ok(Writer { env, completer, ids, spread, followers, home, temporary, file: None, rows: 0, bytes: 0 })
+        Ok(Writer { env, completer, storable, ids, spread, followers, home, temporary, file: None, rows: 0, bytes: 0 })
     }
 
     /// Whether a query's NULL for a column that has none becomes its default.
@@ -348,7 +339,7 @@ impl Writer {
         let schema = Arc::clone(&self.completer.schema);
         let given = rows;
         let mut rows = rows;
-        check_rows(&self.env, &schema, rows, &columns)?;
+        self.storable.check(&self.env, rows, &columns)?;
         // Views see the rows as they were given.
         if !self.followers.exist() && super::fold::wanted(&self.env, &schema, &columns)? {
             (columns, rows) = super::fold::folded(&self.env, &schema, columns, rows).await?;
