@@ -63,6 +63,8 @@ pub fn check_folder(env: &Env) -> Result<CheckReport> {
         Some(_) => (log.segments == 0).then_some("wal: expected a log, got no segment"),
     };
     report.damage.extend(lacks.map(str::to_string));
+    // A folder that cannot be listed is told of below.
+    report.damage.extend(identity.and_then(|identity| identity.foreign_folders(env).ok()).unwrap_or_default());
     // Without an identity, the groups that are there.
     let last = identity.map_or_else(|| groups.iter().copied().max().unwrap_or(0), |i| i.data_groups);
     if identity.is_some() || groups.contains(&0) {

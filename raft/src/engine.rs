@@ -65,6 +65,7 @@ impl Setup {
 /// The groups of a node.
 pub(crate) struct Engine {
     pub(crate) identity: Identity,
+    disk: Arc<dyn olly_env::Disk>,
     pub(crate) options: Options,
     pub(crate) wal: Arc<Wal>,
     pub(crate) poison: Poison,
@@ -107,9 +108,16 @@ impl Engine {
     pub(crate) async fn open(env: &Env, setup: Setup, poison: Poison) -> Result<Engine> {
         let mut locks = vec![env.disk.lock("LOCK").map_err(|e| disk_error(&e))?];
         let known = Identity::read(env)?;
-        if known.is_none() {
-            identity::check_new(env)?;
-            enough_space(env, &setup)?;
+        match known {
+            None => {
+                identity::check_new(env)?;
+                enough_space(env, &setup)?;
+            }
+            Some(identity) => {
+                if let Some(finding) = identity.foreign_folders(env)?.into_iter().next() {
+                    return Err(Error::fatal(Code::CorruptedData, finding));
+                }
+            }
         }
         // A copy of the folder that kept its links has a LOCK of its own, and the same log.
         for dir in ["wal", "groups"] {
@@ -153,6 +161,7 @@ impl Engine {
         gate.look_at_disk(false)?;
         Ok(Engine {
             identity,
+            disk: Arc::clone(&env.disk),
             stopped: setup.options.shards.as_ref().map(|s| Arc::clone(&s.stopped)).unwrap_or_default(),
             options: setup.options,
             wal,
@@ -202,7 +211,7 @@ impl Engine {
             self.reconcile().await?;
             self.forget_staged().await?;
         }
-        Ok(())
+        self.identity.claim_folders(&*self.disk)
     }
 
     /// Gives a new cluster its first catalog command, and checks an old one's.

@@ -2,8 +2,10 @@
 //!
 //! Invariant: `IDENTITY` is the last thing that is made in a new folder, so a folder that has it has a log, and one that
 //! does not has never acknowledged anything.
+//!
+//! The log and the groups may be volumes of their own, which can be mixed up. So each has an empty file whose name says whose it is.
 
-use olly_env::{Env, disk};
+use olly_env::{Disk, Env, Open, disk};
 use olly_types::hash::content_hash;
 use olly_types::{Code, Error, GroupId, NodeId, Result};
 use olly_wal::Name;
@@ -12,6 +14,8 @@ use olly_wal::Name;
 pub const FORMAT_EPOCH: u32 = 1;
 const FILE: &str = "IDENTITY";
 const MAX_BYTES: u64 = 4096;
+/// The ending of the file that names a folder's node.
+const OWNER: &str = ".owner";
 
 /// What `IDENTITY` says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,6 +95,51 @@ impl Identity {
     pub(crate) fn write(&self, env: &Env) -> Result<()> {
         disk::replace_durably(&*env.disk, FILE, self.encode().as_bytes()).map_err(|e| disk_error(&e))
     }
+
+    fn owner_file(&self) -> String {
+        format!("{:032x}-{}{OWNER}", self.cluster, self.node)
+    }
+
+    /// The folders that name their node.
+    fn folders(&self) -> impl Iterator<Item = String> {
+        std::iter::once("wal".to_string()).chain((0..=self.data_groups).map(|id| group_dir(GroupId(id))))
+    }
+
+    /// A finding for each of these that names another one. One that names none is of an earlier build, or was never used.
+    pub(crate) fn foreign_folders(&self, env: &Env) -> Result<Vec<String>> {
+        let (own, mut found) = (self.owner_file(), Vec::new());
+        for dir in self.folders() {
+            if let Some(other) = inside(env, &dir)?.iter().find(|e| e.name.ends_with(OWNER) && e.name != own) {
+                found.push(format!("{dir} is of another node than {FILE}: expected {own} in it, got {}", other.name));
+            }
+        }
+        Ok(found)
+    }
+
+    /// Names this node in them, once they have proved to fit each other. On a full disk that is left to a later start.
+    pub(crate) fn claim_folders(&self, disk: &dyn Disk) -> Result<()> {
+        let claim = |dir: String| {
+            let path = disk::join(&dir, &self.owner_file());
+            if disk.exists(&path)? {
+                return Ok(());
+            }
+            disk.open(&path, Open::REPLACE)?;
+            disk.sync_dir(&dir)
+        };
+        match self.folders().try_for_each(claim) {
+            Err(e) if !e.is_full() => Err(disk_error(&e)),
+            _ => Ok(()),
+        }
+    }
+}
+
+/// What a folder holds, which may be a file system of its own; nothing where it is missing.
+fn inside(env: &Env, dir: &str) -> Result<Vec<disk::DirEntry>> {
+    match env.disk.list(dir) {
+        Ok(entries) => Ok(entries.into_iter().filter(|entry| entry.name != "lost+found").collect()),
+        Err(e) if e.is_not_found() => Ok(Vec::new()),
+        Err(e) => Err(disk_error(&e)),
+    }
 }
 
 /// A group's folder.
@@ -116,12 +165,7 @@ pub(crate) fn disk_error(e: &olly_env::DiskError) -> Error {
 /// Refuses a folder without `IDENTITY` where `wal/`, `groups/` or `tmp/` hold what no unfinished first start leaves: the node
 /// removes files in them. Other names beside them are not its business.
 pub(crate) fn check_new(env: &Env) -> Result<()> {
-    // A folder may be a file system of its own.
-    let inside = |dir: &str| match env.disk.list(dir) {
-        Ok(entries) => Ok(entries.into_iter().filter(|entry| entry.name != "lost+found").collect::<Vec<_>>()),
-        Err(e) if e.is_not_found() => Ok(Vec::new()),
-        Err(e) => Err(disk_error(&e)),
-    };
+    let inside = |dir: &str| inside(env, dir);
     let (log, others): (Vec<_>, Vec<_>) = inside("wal")?.into_iter().partition(|e| Name::parse(&e.name).is_some());
     let mut foreign: Vec<String> = others.iter().map(|entry| disk::join("wal", &entry.name)).collect();
     for entry in inside("groups")? {

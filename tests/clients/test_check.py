@@ -8,7 +8,7 @@ import subprocess
 import pytest
 
 from lib.load import Connection, Request, make_table
-from lib.server import QueryError, binary
+from lib.server import QueryError, Server, binary
 from lib.stored import held
 from lib.wait import until
 
@@ -311,3 +311,28 @@ def test_a_folder_of_another_format_is_refused_and_left_alone(stopped):
     said = stopped.process.communicate(timeout=60)[0]
     assert stopped.process.returncode == 1 and f"--data {stopped.data}: IDENTITY: the folder has format 2" in said, said
     assert "Nothing was changed" in said and state(stopped.data) == before
+
+
+@pytest.mark.parametrize("folder", ["wal", "groups", "groups/2", "IDENTITY"])
+def test_a_folder_of_another_node_is_refused_and_left_alone(stopped, tmp_path, folder):
+    other = Server(tmp_path / "other").start()
+    assert other.stop() == 0
+    (stopped.data / folder).rename(other.data / "away")
+    (other.data / folder).rename(stopped.data / folder)
+    before = state(stopped.data)
+    code, told = check(stopped.data)
+    assert code == 1 and "is of another node than IDENTITY" in told, told
+    stopped.process = subprocess.Popen(stopped.command(), stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    said = stopped.process.communicate(timeout=60)[0]
+    assert stopped.process.returncode == 1 and "is of another node than IDENTITY" in said and state(stopped.data) == before, said
+
+
+def test_folders_that_name_no_node_get_its_name(stopped):
+    """As those of earlier builds do."""
+    names = sorted(stopped.data.rglob("*.owner"))
+    assert [str(name.parent.relative_to(stopped.data)) for name in names] == ["groups/0", "groups/1", "groups/2", "wal"]
+    for name in names:
+        name.unlink()
+    assert check(stopped.data)[0] == 0
+    assert stopped.start().query("SELECT count() FROM a") == "3000\n"
+    assert sorted(stopped.data.rglob("*.owner")) == names
