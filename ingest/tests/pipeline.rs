@@ -49,7 +49,7 @@ fn rows(blocks: &[WriteBlock], table: &TableSchema) -> Vec<String> {
 async fn insert(engine: &Engine, session: &Arc<Session>, table: &TableSchema, blocks: &[WriteBlock]) -> usize {
     let mut sent = 0;
     for section in blocks.iter().flat_map(|b| &b.sections).filter(|s| s.table == table.id) {
-        let visible = table.columns.iter().filter(|c| !c.hidden);
+        let visible = table.declared();
         let columns = visible.map(|d| {
             let array = &section.batch.column(d.id).unwrap().array;
             (d.name.to_string(), d.ty.clone(), to_carrier(array, &d.ty).unwrap())

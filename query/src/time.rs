@@ -7,7 +7,7 @@ use crate::func::{Call, EvalContext};
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::Int64Type;
 use olly_types::text::{Zone, civil_from_days, days_from_civil};
-use olly_types::ty::{FIRST_DAY, IntervalUnit, LAST_DAY, LAST_DAY_OF_TABLE};
+use olly_types::ty::{FIRST_DAY, IntervalUnit, LAST_DAY, LAST_DAY_OF_TABLE, SERVER_ZONE};
 use olly_types::{Result, Type};
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
@@ -36,6 +36,11 @@ pub fn zone_of(ty: &Type, context: &EvalContext) -> Result<Zone> {
         ty if ty.is_in_server_zone() => Ok(SERVER),
         ty => Zone::load(ty.time_zone().unwrap_or(&context.time_zone)),
     }
+}
+
+/// The type with the server's zone by its name in stored times. Without that CAST reads texts for them in the session's.
+pub fn naming_server_zone(ty: &Type) -> Type {
+    ty.with_zones(&|zone| zone.clone().map(|own| if *own == *SERVER_ZONE { SERVER.name().into() } else { own }))
 }
 
 /// Whether a zone has been whole hours from UTC since 1970, and is to be.

@@ -90,12 +90,21 @@ pub struct WriteBlock {
     pub bytes: u64,
 }
 
-/// Rows that a constraint keeps out of a table.
+/// Rows that a table's definition keeps out of it.
 #[derive(Clone, Debug)]
 pub struct Violation {
     pub table: Arc<str>,
-    pub constraint: String,
+    pub cause: Cause,
     pub rows: u64,
+}
+
+/// Why a table does not take a row.
+#[derive(Clone, Debug)]
+pub enum Cause {
+    /// The constraint of this name does not hold.
+    Check(String),
+    /// A constraint or a TTL cannot be computed: the error of the first such row.
+    Error(String),
 }
 
 /// Blocks as they are to be proposed, and what was taken out of them.
@@ -112,7 +121,7 @@ pub type Derive = fn(&dyn CatalogView, &Section) -> Result<Section>;
 #[async_trait]
 pub trait InsertPipeline: Send + Sync {
     /// The blocks of one tenant, with all stored columns of their tables and the rows of materialized views, without the rows that
-    /// violate a constraint. Each keeps its group and id; one without rows may be left out.
+    /// their table does not take. Each keeps its group and id; one without rows may be left out.
     ///
     /// A block has one section, or a second that is made of the first, as by a view, which is not asked again; and `derive` makes it
     /// anew where the first loses rows.

@@ -210,6 +210,10 @@ pub struct ViewDef {
     /// `DEFINER = … SQL SECURITY …`: recorded and shown. A tenant's accounts may do the same things.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub security: String,
+    /// What its statement lists to no effect, as SHOW CREATE has it: indexes, constraints and projections that no table of its own got,
+    /// and before them the columns of a view with parameters.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub idle_elements: String,
     /// By which rules the names in `query` have their meanings: [`ViewDef::EDITION`] when it was written. None: by those of earlier builds.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "known_edition")]
     pub edition: Option<u8>,
@@ -457,6 +461,10 @@ impl TableSchema {
     pub fn lineage<'t>(&'t self, column: &'t ColumnDef) -> impl Iterator<Item = &'t ColumnDef> {
         std::iter::successors(Some(column), |c| self.column(c.former?))
     }
+    /// Whether rows may be older than a column, of whatever type it was.
+    pub fn is_young(&self, column: &ColumnDef) -> bool {
+        self.lineage(column).last().is_some_and(|first| first.since.is_some())
+    }
     /// Whether it folds rows, and no values choose their group: any two of them may have to meet.
     pub fn folds_in_one_group(&self) -> bool {
         self.fold.is_some() && self.routing.is_empty()
@@ -494,6 +502,14 @@ impl TableSchema {
     /// Columns that parts and batches hold, in schema order.
     pub fn stored_columns(&self) -> impl Iterator<Item = &ColumnDef> {
         self.columns.iter().filter(|c| c.is_stored())
+    }
+    /// The columns that statements can name, in their order.
+    pub fn declared(&self) -> impl Iterator<Item = &ColumnDef> {
+        self.columns.iter().filter(|c| !c.hidden)
+    }
+    /// Those of them that are stored.
+    pub fn declared_stored(&self) -> impl Iterator<Item = &ColumnDef> {
+        self.declared().filter(|c| c.is_stored())
     }
     /// The table as its parts are written: each column in its [`ColumnDef::kept_type`].
     pub fn as_kept(self: &Arc<Self>) -> Arc<TableSchema> {

@@ -84,6 +84,8 @@ pub struct InferOptions {
     /// Arrays of different values have the type Array(Dynamic).
     pub dynamic_arrays: bool,
     pub nullable: Nullable,
+    /// Inside of a tuple that was NULL somewhere, only that is Nullable which was NULL too.
+    pub null_tuples_as_seen: bool,
     /// Whether all or none of the types of Arrow and Parquet are Nullable; None: those of which the data says so.
     pub all_nullable: Option<bool>,
     /// Types of columns that are known (`schema_inference_hints`).
@@ -121,6 +123,7 @@ impl Default for InferOptions {
             or_texts: false,
             dynamic_arrays: true,
             nullable: Nullable::Always,
+            null_tuples_as_seen: false,
             all_nullable: None,
             hints: Vec::new(),
             names: Vec::new(),
@@ -239,11 +242,19 @@ impl Guess {
 
     /// The type that holds the values.
     pub fn ty(&self, o: &InferOptions) -> Type {
+        self.ty_within(false, o)
+    }
+
+    /// `as_seen`: it is inside of a tuple for which [`InferOptions::null_tuples_as_seen`] holds.
+    fn ty_within(&self, as_seen: bool, o: &InferOptions) -> Type {
         let plain = match &self.what {
-            What::Array(inner) => return Type::Array(Arc::new(inner.ty(o))),
-            What::Map(key, value) => return Type::map(key.ty(o).base().clone(), value.ty(o)),
+            What::Array(inner) => return Type::Array(Arc::new(inner.ty_within(as_seen, o))),
+            What::Map(key, value) => return Type::map(key.ty(o).base().clone(), value.ty_within(as_seen, o)),
             What::Tuple(parts) if !parts.is_empty() => {
-                let part = |(name, guess): &(Option<String>, Guess)| (name.as_deref().map(Arc::from), guess.ty(o));
+                let as_seen = as_seen || self.null && o.null_tuples_as_seen;
+                let part = |(name, guess): &(Option<String>, Guess)| {
+                    (name.as_deref().map(Arc::from), guess.ty_within(as_seen, o))
+                };
                 let mut parts: Vec<_> = parts.iter().map(part).collect();
                 parts.sort_by(|a, b| a.0.cmp(&b.0));
                 Type::Tuple(parts.into())
@@ -258,12 +269,13 @@ impl Guess {
             What::DateTime => Type::DateTime(None),
             What::DateTime64 => Type::DateTime64(9, None),
         };
-        match o.nullable {
+        let is_nullable = match o.nullable {
             // A Bool is Nullable all the same, as in ClickHouse.
-            Nullable::Never if plain != Type::Bool => plain,
-            Nullable::Seen if !self.null => plain,
-            _ => Type::nullable(plain),
-        }
+            Nullable::Never => plain == Type::Bool && !as_seen,
+            Nullable::Always => self.null || !as_seen,
+            Nullable::Seen => self.null,
+        };
+        if is_nullable { Type::nullable(plain) } else { plain }
     }
 }
 

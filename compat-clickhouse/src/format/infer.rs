@@ -266,6 +266,8 @@ pub fn structure(format: &Format, data: &[u8], o: &FormatOptions) -> Result<Vec<
     let mut infer = if of_texts { o.infer.of_texts() } else { o.infer.clone() };
     // That is a setting of the formats of JSON, not of the rules for fields.
     infer.incomplete_as_strings &= !matches!(format.kind, Kind::Custom | Kind::Regexp);
+    infer.null_tuples_as_seen =
+        matches!(format.kind, Kind::Csv | Kind::Tsv { .. } | Kind::Custom | Kind::Regexp | Kind::Values);
     let o = &FormatOptions { infer, ..o.clone() };
     let mut seen = Seen::default();
     let mut columns = match found(format, &mut Cursor::whole(data), o, &mut seen) {

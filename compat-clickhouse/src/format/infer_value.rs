@@ -90,6 +90,10 @@ pub(super) enum Fields {
 
 /// A field of CSV without quotes: a number or a text, no more.
 fn bare(text: &[u8], o: &FormatOptions) -> What {
+    // A time is read in single quotes whatever the settings say.
+    if let [b'\'', inner @ .., b'\''] = text {
+        return word(inner, o);
+    }
     let Some(text) = std::str::from_utf8(text).ok().filter(|t| t.trim().len() == t.len()) else { return What::String };
     let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
     match text {

@@ -339,6 +339,7 @@ fn infer(s: &Settings) -> Result<InferOptions> {
         incomplete_as_strings: flag("json_infer_incomplete_types_as_strings", true)?,
         or_texts: false,
         numbers_apart: false,
+        null_tuples_as_seen: false,
         dynamic_arrays: flag("json_infer_array_of_dynamic_from_array_of_different_types", true)?,
         nullable: match s.get("schema_inference_make_columns_nullable") {
             Some("0") => Nullable::Never,

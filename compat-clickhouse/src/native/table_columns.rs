@@ -19,8 +19,7 @@ pub fn write(sink: &InsertSink, revision: u64, of_18: bool, out: &mut Vec<u8>) -
     let is_sent = |c: &ColumnDef| sink.columns.iter().any(|(name, _)| **name == *c.name);
     // A client fails at a type that it does not know, also that of a column which it does not send.
     let is_known = |c: &ColumnDef| !of_18 || is_sent(c) && known_to_18(&c.ty);
-    let told: Vec<&ColumnDef> =
-        table.columns.iter().filter(|c| !c.hidden && without_states(&c.ty) == c.ty && is_known(c)).collect();
+    let told: Vec<&ColumnDef> = table.declared().filter(|c| without_states(&c.ty) == c.ty && is_known(c)).collect();
     if sink.settings.bool_or("input_format_defaults_for_omitted_fields", true)?
         && told.iter().any(|c| c.default.is_some() && is_sent(c))
     {

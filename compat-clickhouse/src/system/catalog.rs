@@ -397,7 +397,7 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         let sizes = if t.database.is_empty() { ColumnBytes::default() } else { ColumnBytes::of(cx, &t) };
         // The version of a VersionedCollapsingMergeTree comes to the sorting key alone.
         let primary = if t.primary_key_text.is_empty() { &t.primary_key_clause } else { &t.primary_key_text };
-        for (i, c) in t.columns.iter().filter(|c| !c.hidden).enumerate() {
+        for (i, c) in t.declared().enumerate() {
             let (bytes, uncompressed) = sizes.sum(&t, c);
             // MODIFY ORDER BY changes the text alone; one with DESC is no expression.
             let sorted =

@@ -4,7 +4,7 @@ use super::{Table, Tables, date, flag, s, seconds, u};
 use crate::native::REVISION;
 use crate::service::version_of;
 use olly_query::engine::{
-    ClientInfo, HttpMethod, Phase, ProcessInfo, QueryCounters, QueryRecord, SystemContext, Used, UsedNames, write_path,
+    ClientInfo, HttpMethod, Phase, QueryCounters, QueryRecord, SystemContext, Used, UsedNames, write_path,
 };
 use olly_query::settings::{Effect, Tier};
 use olly_query::sql::{error_without_secrets, without_secrets};
@@ -186,8 +186,8 @@ fn processes(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         .list(cx.session.tenant.tenant)
         .into_iter()
         .map(|p| {
-            let c = &p.counters;
-            let mut row = client(&p.client, &p.user, &p.query_id).to_vec();
+            let (r, c) = (&p.record, &p.record.counters);
+            let mut row = client(&r.client, &r.user, &r.query_id).to_vec();
             row.extend([
                 Value::Float((uptime - p.uptime).max(0) as f64 / 1e9),
                 flag(p.cancel.is_cancelled()),
@@ -198,12 +198,12 @@ fn processes(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 n(&c.written_bytes),
                 Value::Int(p.memory.used() as i64),
                 Value::Int(p.memory.peak() as i64),
-                s(without_secrets(&p.query)),
-                u(olly_query::func::normalize::hash(p.query.as_bytes(), false)),
-                s(p.kind),
-                events_of(p.kind, c),
-                pairs(&p.settings),
-                s(&p.database),
+                s(without_secrets(&r.query)),
+                u(olly_query::func::normalize::hash(r.query.as_bytes(), false)),
+                s(r.kind),
+                events_of(r.kind, c),
+                pairs(&r.settings),
+                s(&r.database),
             ]);
             row
         })
@@ -282,7 +282,7 @@ fn query_log(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let records = t.log.of(cx.session.tenant.tenant);
     let mut rows: Vec<_> = records.iter().flat_map(|r| happened(r).into_iter().map(|event| row(r, event))).collect();
     // In ClickHouse a query does not find itself either: its start is not flushed yet.
-    for r in running.into_iter().filter(|p| *p.query_id != *cx.query_id).map(ProcessInfo::into_record) {
+    for r in running.into_iter().map(|p| p.record).filter(|r| *r.query_id != *cx.query_id) {
         let has_ended = records.iter().any(|ended| Arc::ptr_eq(&ended.counters, &r.counters));
         if !has_ended && super::log::wanted(&r) && happened(&r).contains(&1) {
             rows.push(row(&r, 1));

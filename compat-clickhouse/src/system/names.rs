@@ -99,7 +99,7 @@ fn completions(system: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>
     }
     for table in super::catalog::schemas(cx) {
         out.push(vec![s(&table.name), s("table"), s(&table.database)]);
-        out.extend(table.columns.iter().filter(|c| !c.hidden).map(|c| vec![s(&c.name), s("column"), s(&table.name)]));
+        out.extend(table.declared().map(|c| vec![s(&c.name), s("column"), s(&table.name)]));
     }
     for table in system.built_in() {
         out.push(vec![s(&table.name), s("table"), s(&table.database)]);

@@ -370,7 +370,7 @@ fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> 
         for p in parts {
             let (days, times) = (p.days.unwrap_or_default(), p.times.unwrap_or_default());
             let places: Vec<Option<PartId>> = p.place.parts.iter().copied().map(Some).collect();
-            for (i, c) in t.columns.iter().filter(|c| !c.hidden && c.is_stored()).enumerate() {
+            for (i, c) in t.declared_stored().enumerate() {
                 let (stored, memory) = (sizes.sum_in(&t, c, &places), sizes.sum_in(&t, c, &[None]));
                 let (bytes, uncompressed) = (p.place.bytes(stored.0, memory.0), p.place.bytes(stored.1, memory.1));
                 out.push(vec![

@@ -1,7 +1,7 @@
 //! Records that are refused while the rest of their request is kept (OTLP partial success), by reason.
 
 use super::wire::Malformed;
-use olly_types::port::Violation;
+use olly_types::port::{Cause, Violation};
 use olly_types::text::{DateTimeOutput, Zone, write_datetime};
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -20,10 +20,11 @@ pub enum Reason {
     NestedTooDeep,
     TooManyPartitions,
     Constraint,
+    Uncomputable,
 }
 
 impl Reason {
-    pub const ALL: [Reason; 10] = [
+    pub const ALL: [Reason; 11] = [
         Reason::TooOld,
         Reason::TooNew,
         Reason::TimeOutOfRange,
@@ -34,6 +35,7 @@ impl Reason {
         Reason::NestedTooDeep,
         Reason::TooManyPartitions,
         Reason::Constraint,
+        Reason::Uncomputable,
     ];
 
     /// The `reason` label of the metric.
@@ -49,6 +51,7 @@ impl Reason {
             Reason::NestedTooDeep => "nested_too_deep",
             Reason::TooManyPartitions => "too_many_partitions",
             Reason::Constraint => "constraint",
+            Reason::Uncomputable => "uncomputable",
         }
     }
 
@@ -65,6 +68,7 @@ impl Reason {
             Reason::NestedTooDeep => "a value is nested deeper than 64 levels (about 30 in JSON)",
             Reason::TooManyPartitions => "the request has records of more than 100 days",
             Reason::Constraint => "a CHECK does not hold",
+            Reason::Uncomputable => "a CHECK or a TTL cannot be computed",
         }
     }
 }
@@ -97,6 +101,8 @@ pub struct Rejections {
     times: [Option<i64>; Reason::ALL.len()],
     /// Those of [`Reason::Constraint`], each with its table.
     constraints: BTreeSet<String>,
+    /// The error of the first of [`Reason::Uncomputable`], with its table.
+    error: Option<String>,
 }
 
 impl Rejections {
@@ -112,9 +118,18 @@ impl Rejections {
             *first = first.or(Some(nanos));
         }
     }
-    pub fn add_violation(&mut self, Violation { table, constraint, rows }: Violation) {
-        self.add(Reason::Constraint, rows);
-        self.constraints.insert(format!("`{constraint}` of {table}"));
+    pub fn add_violation(&mut self, Violation { table, cause, rows }: Violation) {
+        match cause {
+            Cause::Check(constraint) => {
+                self.add(Reason::Constraint, rows);
+                self.constraints.insert(format!("`{constraint}` of {table}"));
+            }
+            Cause::Error(error) => {
+                self.add(Reason::Uncomputable, rows);
+                // It may quote the whole of a value.
+                self.error.get_or_insert_with(|| format!("the first in {table}: {error:.500}"));
+            }
+        }
     }
     pub fn count(&self, reason: Reason) -> u64 {
         self.counts.get(reason as usize).copied().unwrap_or(0)
@@ -138,6 +153,9 @@ impl Rejections {
             }
             for constraint in self.constraints.iter().filter(|_| reason == Reason::Constraint) {
                 let _ = write!(out, " ({constraint})");
+            }
+            if let Some(error) = self.error.as_ref().filter(|_| reason == Reason::Uncomputable) {
+                let _ = write!(out, " ({error})");
             }
         }
         out

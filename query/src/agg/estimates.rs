@@ -54,9 +54,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         examples: &["SELECT uniqHLL12(number % 7) FROM numbers(100)"],
         infer: |_, a| match a {
             // ClickHouse hashes these in ways that are not known here.
-            [t @ (Type::Time(None) | Type::AggregateFunction(_))] => {
-                Err(Error::unsupported(format!("uniqHLL12 of {t} (use uniq)")))
-            }
+            [t @ Type::AggregateFunction(_)] => Err(Error::unsupported(format!("uniqHLL12 of {t} (use uniq)"))),
             _ => Ok(Type::UInt64),
         },
         create: |_, a| {
@@ -129,6 +127,7 @@ impl Spec {
 
     fn hashes(&self, args: &[ArrayRef]) -> Result<Vec<u64>> {
         let word = match (self.types.as_slice(), args) {
+            ([Type::Time(None)], _) if self.kind == Kind::Hll12 => None,
             ([ty], [values]) if self.kind == Kind::Hll12 => single(ty, values)?,
             ([ty @ Type::Wide(Wide::UInt128)], [values]) => Some(sip_hashes(values, ty)?),
             // Here they are mixed once only.

@@ -22,7 +22,7 @@ macro_rules! t_test {
             description: $doc,
             examples: &[$example],
             infer: |p, a| {
-                numbers(a, $name)?;
+                numbers(a, $name).map_err(|e| Error { code: Code::BadArguments, ..e })?;
                 Ok(named("t_statistic", confidence(p, $name)?.is_some()))
             },
             create: |p, _| Ok(Grouped::<Means>::boxed((Kind::$kind, confidence(p, $name)?))),

@@ -4,14 +4,17 @@
 use super::groups::{Group, Grouped, before_growth, push, sorted, value_heap};
 use super::sums::sum_type;
 use super::whole::Number;
+use super::wide::Big;
 use super::{AGGREGATE, Aggregate, AggregateNulls, FirstParameter, States, TypeName};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
-use crate::func::num::{illegal, wides};
+use crate::func::num::{array, illegal, wides};
 use crate::func::set_order::{Keys, binary, bits, in_table_order};
+use crate::func::wide;
 use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};
 use arrow::array::{ArrayRef, AsArray, BinaryViewArray, ListArray};
 use arrow::buffer::OffsetBuffer;
+use arrow::datatypes::i256;
 use arrow::row::{RowConverter, Rows, SortField};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -98,7 +101,7 @@ fn window(parameters: &[Value], name: &str) -> Result<Option<usize>> {
 }
 
 fn mean_type(parameters: &[Value], args: &[Type]) -> Result<Type> {
-    Ok(if args[0].is_decimal() {
+    Ok(if args[0].decimal_digits().is_some() {
         sum_type(parameters, args)?
     } else {
         sum_type(parameters, args).map(|_| Type::Float64)?
@@ -106,12 +109,22 @@ fn mean_type(parameters: &[Value], args: &[Type]) -> Result<Type> {
 }
 
 fn moving(parameters: &[Value], args: &[Type], mean: bool) -> Result<Box<dyn States>> {
-    if args[0].is_wide() {
-        return Err(Error::unsupported(format!("moving sums and means of {}", args[0])));
-    }
     let item = if mean { mean_type(parameters, args)? } else { sum_type(parameters, args)? };
-    let spec = (window(parameters, "groupArrayMovingSum")?, item, mean);
-    Ok(if spec.1.is_float() { Grouped::<Moving<f64>>::boxed(spec) } else { Grouped::<Moving<i128>>::boxed(spec) })
+    let spec = Sums { window: window(parameters, "groupArrayMovingSum")?, given: args[0].clone(), item, mean };
+    Ok(match spec.item {
+        Type::Float64 => Grouped::<Moving<f64>>::boxed(spec),
+        Type::Wide(w) if w.is_signed() => Grouped::<Moving<Big<true>>>::boxed(spec),
+        Type::Wide(_) => Grouped::<Moving<Big<false>>>::boxed(spec),
+        _ => Grouped::<Moving<i128>>::boxed(spec),
+    })
+}
+
+struct Sums {
+    /// Rows of a sum; all up to one where there is no window.
+    window: Option<usize>,
+    given: Type,
+    item: Type,
+    mean: bool,
 }
 
 /// What means of sums are made of.
@@ -122,6 +135,12 @@ trait Summed: Number {
 impl Summed for i128 {
     fn over(self, n: usize) -> i128 {
         self / n as i128
+    }
+}
+
+impl<const SIGNED: bool> Summed for Big<SIGNED> {
+    fn over(self, n: usize) -> Self {
+        Big(self.0 / i256::from_i128(n as i128))
     }
 }
 
@@ -147,9 +166,11 @@ impl<T: Summed> Moving<T> {
 
 impl<T: Summed> Group for Moving<T> {
     type Columns = Vec<T>;
-    /// Rows of a sum (all up to one where there is no window), type of an item, whether means are asked for.
-    type Spec = (Option<usize>, Type, bool);
-    fn columns(_: &Self::Spec, args: &[ArrayRef]) -> Result<Vec<T>> {
+    type Spec = Sums;
+    fn columns(spec: &Sums, args: &[ArrayRef]) -> Result<Vec<T>> {
+        if spec.given.is_wide() && spec.item.is_float() {
+            return T::read(&array(wide::floats(&args[0], &spec.given)?));
+        }
         T::read(&args[0])
     }
     fn add(&mut self, _: &Self::Spec, values: &Vec<T>, row: usize) -> Result<isize> {
@@ -170,7 +191,7 @@ impl<T: Summed> Group for Moving<T> {
         }
         Ok(grown)
     }
-    fn finish((window, item, mean): &Self::Spec, groups: &mut [Self]) -> Result<ArrayRef> {
+    fn finish(Sums { window, item, mean, .. }: &Sums, groups: &mut [Self]) -> Result<ArrayRef> {
         let mut out = Vec::new();
         for Moving(sums) in groups.iter() {
             let window = window.unwrap_or(sums.len());
@@ -454,7 +475,8 @@ mod tests {
 
     #[test]
     fn a_moving_state_of_an_earlier_build_has_values() {
-        let (spec, mut moving) = ((None, Type::Int64, false), Moving::<i128>::default());
+        let spec = Sums { window: None, given: Type::Int64, item: Type::Int64, mean: false };
+        let mut moving = Moving::<i128>::default();
         let (earlier, mut own) = ([1i128, 2].map(i128::to_le_bytes).concat(), Vec::new());
         moving.merge(&spec, &earlier).unwrap();
         moving.save(&spec, &mut own).unwrap();

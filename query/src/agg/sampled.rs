@@ -149,12 +149,17 @@ const NO_TIME: u16 = u16::MAX;
 enum Heaviest {
     #[default]
     Absent,
+    /// The same of states that were saved: ClickHouse's merges round one value earlier than its rows do.
+    Merged,
     Light,
     /// One row had [`LITTLE`] or more: ClickHouse rounds although the sum may be no more than that.
     Heavy,
 }
 
-/// How often each time was met. State: [`Heaviest`] as a byte, and pairs by ascending time.
+/// By their bytes in a state.
+const HEAVIEST: [Heaviest; 4] = [Heaviest::Merged, Heaviest::Light, Heaviest::Heavy, Heaviest::Absent];
+
+/// How often each time was met. State: a byte of [`HEAVIEST`], and pairs by ascending time.
 #[derive(Default)]
 struct Timings {
     /// Beside `dense` it has only the times whose count was 0 once: they were met all the same.
@@ -201,13 +206,14 @@ impl Timings {
     fn rounds(&self) -> bool {
         match self.heaviest {
             Heaviest::Absent => self.all > FEW,
+            Heaviest::Merged => self.all >= FEW,
             Heaviest::Light => self.all > LITTLE,
             Heaviest::Heavy => true,
         }
     }
 
     fn write(&self, heaviest: Heaviest, out: &mut Vec<u8>) {
-        (heaviest as u8).put(out);
+        (HEAVIEST.iter().take_while(|own| **own != heaviest).count() as u8).put(out);
         self.ascending().into_iter().for_each(|pair| pair.put(out));
     }
 
@@ -268,7 +274,7 @@ impl Group for Timings {
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
         // No more rows come. To ClickHouse's merges, weights that made nothing round are so many single values.
-        self.write(if self.rounds() { Heaviest::Heavy } else { Heaviest::Absent }, out);
+        self.write(if self.rounds() { Heaviest::Heavy } else { Heaviest::Merged }, out);
         Ok(())
     }
     fn pass(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
@@ -277,11 +283,8 @@ impl Group for Timings {
     }
     fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
         let mut r = Reader(state);
-        self.heaviest = self.heaviest.max(match u8::take(&mut r)? {
-            0 => Heaviest::Absent,
-            1 => Heaviest::Light,
-            _ => Heaviest::Heavy,
-        });
+        let heaviest = HEAVIEST.get(usize::from(u8::take(&mut r)?)).copied();
+        self.heaviest = self.heaviest.max(heaviest.unwrap_or(Heaviest::Heavy));
         let mut grown = 0;
         while !r.is_empty() {
             let (time, count) = <(u64, u64)>::take(&mut r)?;

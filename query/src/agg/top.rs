@@ -102,7 +102,12 @@ struct Spec {
 
 impl Spec {
     fn of(name: &str, parameters: &[Value], args: &[Type], counts: bool) -> Result<Spec> {
-        let positive = |v: &Value| match v.as_i128() {
+        // A fraction is cut off.
+        let whole = |v: &Value| match v {
+            Value::Float(f) => (0.0..u64::MAX as f64).contains(f).then_some(*f as i128),
+            other => other.as_i128(),
+        };
+        let positive = |v: &Value| match whole(v) {
             Some(n @ 1..=MOST) => Ok(n as usize),
             None => {
                 let text = format!("A parameter of aggregate function '{name}' is no number");

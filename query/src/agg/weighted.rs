@@ -1,13 +1,15 @@
 //! Quantiles of values with weights: quantileExactWeighted, quantileInterpolatedWeighted, quantileExactWeightedInterpolated.
 
 use super::encoded::room_for;
-use super::groups::{Group, before_growth};
+use super::groups::{Group, Grouped, before_growth};
 use super::quantile::{levels, listed_as, result_type};
 use super::ranked::{Ranked, ranked_states};
 use super::whole::{Number, Word, by_halves};
+use super::wide::Big;
 use super::{AGGREGATE, Aggregate, States, TypeName};
 use crate::expr::meter;
 use crate::func::num::{decimal_array, illegal, natives};
+use crate::func::wide;
 use crate::func::wide_cast::from_float;
 use crate::state::Reader;
 use arrow::array::ArrayRef;
@@ -93,9 +95,9 @@ struct Spec {
 fn value_type(name: &str, kind: Kind, args: &[Type]) -> Result<Type> {
     whole_weight(name, &args[1])?;
     match &args[0] {
-        t if t.is_number() && kind == Kind::Linear => Ok(Type::Float64),
+        t if wide::is_number(t) && kind == Kind::Linear => Ok(Type::Float64),
         Type::Date32 => Err(illegal(&args[0], name)),
-        t if t.is_number() || t.is_decimal() || t.is_temporal() => Ok(t.clone()),
+        t if t.is_number() || t.is_decimal() || t.is_wide() || t.is_temporal() => Ok(t.clone()),
         t => Err(illegal(t, name)),
     }
 }
@@ -111,7 +113,11 @@ pub(super) fn whole_weight(name: &str, ty: &Type) -> Result<()> {
 fn create(name: &str, kind: Kind, parameters: &[Value], args: &[Type], many: bool) -> Result<Box<dyn States>> {
     let result = value_type(name, kind, args)?;
     let spec = Spec { kind, levels: levels(parameters)?, many, result };
-    Ok(ranked_states!(Weights, &args[0], spec))
+    Ok(match &args[0] {
+        Type::Wide(w) if w.is_signed() => Grouped::<Weights<Big<true>>>::boxed(spec),
+        Type::Wide(_) => Grouped::<Weights<Big<false>>>::boxed(spec),
+        narrow => ranked_states!(Weights, narrow, spec),
+    })
 }
 
 /// Distinct values in order, each with the sum of the weights up to its own.
@@ -294,6 +300,7 @@ fn results<T: Number>(spec: &Spec, groups: impl ExactSizeIterator<Item = Result<
         _ if spec.result.is_decimal() => {
             decimal_array(mixed.into_iter().map(|v| from_float(v).as_i128()).collect(), &spec.result)?
         }
+        Type::Wide(_) => wide::column(mixed.into_iter().map(from_float).collect(), &spec.result)?,
         _ if spec.result.is_float() => f64::column(mixed, &spec.result)?,
         // What a processor makes of a float that 64 bits do not hold.
         Type::UInt64 => i128::column(

@@ -1,15 +1,19 @@
-//! Sums, means and bits of integers of 128 and 256 bits and of decimals of more than 38 digits.
+//! Integers of 128 and 256 bits and decimals of more than 38 digits: their sums, means and bits, and how other states keep them.
 
 use super::States;
-use super::groups::{Group, Grouped, tuples};
+use super::groups::{Group, Grouped, Seeded, tuples};
 use super::moments::Op;
+use super::ranked::Ranked;
+use super::whole::{Number, Word};
 use crate::func::num::{array, ten_to};
-use crate::func::wide::{column, numbers, to_float};
+use crate::func::wide::{column, integer, numbers, to_float};
 use crate::state::Reader;
-use arrow::array::ArrayRef;
-use arrow::datatypes::i256;
+use arrow::array::{Array, ArrayRef};
+use arrow::datatypes::{DataType, i256};
 use olly_types::ty::Wide;
 use olly_types::{Result, Type};
+use std::cmp::Ordering;
+use std::hash::BuildHasher;
 
 /// The type of a sum: the argument's own, a decimal with all digits.
 pub(crate) fn sum_type(wide: Wide) -> Type {
@@ -120,5 +124,80 @@ impl Group for Bits {
     fn finish(spec: &Self::Spec, groups: &mut [Self]) -> Result<ArrayRef> {
         let none = if spec.1 == Op::And { i256::MINUS_ONE } else { i256::ZERO };
         column(groups.iter().map(|g| g.0.unwrap_or(none)).collect(), &spec.0)
+    }
+}
+
+/// A wide integer, or the digits of a wide decimal, which are `SIGNED`.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(super) struct Big<const SIGNED: bool>(pub i256);
+
+impl<const SIGNED: bool> PartialOrd for Big<SIGNED> {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(Number::order(self, other))
+    }
+}
+
+impl<const SIGNED: bool> Word for Big<SIGNED> {
+    fn put(self, out: &mut Vec<u8>) {
+        out.extend_from_slice(&self.0.to_le_bytes());
+    }
+    fn take(state: &mut Reader<'_>) -> Result<Self> {
+        Ok(Big(i256::from_le_bytes(state.array()?)))
+    }
+}
+
+impl<const SIGNED: bool> Number for Big<SIGNED> {
+    const NOTHING: Self = Big(i256::ZERO);
+    fn read(array: &ArrayRef) -> Result<Vec<Self>> {
+        let bytes = if *array.data_type() == DataType::FixedSizeBinary(16) { 16 } else { 32 };
+        Ok(numbers(array, &integer(SIGNED, bytes))?.into_iter().map(Big).collect())
+    }
+    fn column(values: Vec<Self>, ty: &Type) -> Result<ArrayRef> {
+        column(values.into_iter().map(|value| value.0).collect(), ty)
+    }
+    fn is_nan(self) -> bool {
+        false
+    }
+    fn order(&self, other: &Self) -> Ordering {
+        let key = |n: i256| (!SIGNED && n.is_negative(), n);
+        key(self.0).cmp(&key(other.0))
+    }
+    fn float(self) -> f64 {
+        to_float(self.0, &integer(SIGNED, 32))
+    }
+    fn plus(self, other: Self) -> Self {
+        Big(self.0.wrapping_add(other.0))
+    }
+    fn minus(self, other: Self) -> Self {
+        Big(self.0.wrapping_sub(other.0))
+    }
+    fn within(self, _: &Type) -> Self {
+        self
+    }
+}
+
+impl<const SIGNED: bool> Ranked for Big<SIGNED> {
+    type Wide = Self;
+    fn wide(self) -> Self {
+        self
+    }
+    fn all(array: &ArrayRef) -> Result<Vec<Self>> {
+        Number::read(array)
+    }
+    fn read(state: &mut Reader<'_>) -> Result<Self> {
+        Word::take(state)
+    }
+    fn order(&self, other: &Self) -> Ordering {
+        Number::order(self, other)
+    }
+    fn hashed(self) -> u64 {
+        Seeded.hash_one(self.0.to_parts())
+    }
+    fn float(self) -> f64 {
+        Number::float(self)
+    }
+    fn towards(self, last: Self, step: u64, steps: u64) -> Self {
+        let [step, steps] = [step, steps.max(1)].map(|n| i256::from_i128(n.into()));
+        self.plus(Big(last.minus(self).0.wrapping_div(steps).wrapping_mul(step)))
     }
 }

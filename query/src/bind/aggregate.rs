@@ -147,15 +147,9 @@ impl<'a> Binder<'a> {
     pub(super) fn prepared(&self, name: &str, args: &mut [Expr]) -> Result<()> {
         if let Some(first) = args.first_mut()
             && let Some(to) = with_texts(name, std::slice::from_ref(&first.ty)).pop()
+            && to != first.ty
         {
-            match to {
-                to if to == first.ty => {}
-                to if *to.base() == Type::String => {
-                    let ty = super::call_named("toString", vec![first.clone()], &self.env.context)?.ty;
-                    *first = super::call::typed_call("__plainText", vec![first.clone()], ty, &self.env.context)?;
-                }
-                to => *first = super::cast(first.clone(), &to, &self.env.context)?,
-            }
+            *first = self.as_texts(first, to)?;
         }
         for a in args {
             let plain = a.ty.without_inner_dictionaries();
@@ -164,6 +158,38 @@ impl<'a> Binder<'a> {
             }
         }
         Ok(())
+    }
+
+    /// The same for a function whose first argument names an aggregate. Says what [`Binder::state_of_given`] needs.
+    pub(super) fn prepared_by_name(&self, function: &str, args: &mut [Expr]) -> Result<Option<(Type, Type)>> {
+        let (name, first, of_items) = match (function, args) {
+            ("initializeAggregation", [name, first, ..]) => (name, first, false),
+            ("arrayReduce", [name, first, ..]) | ("arrayReduceInRanges", [name, _, first, ..]) => (name, first, true),
+            _ => return Ok(None),
+        };
+        let given = match (of_items, first.ty.unnamed()) {
+            (false, _) => first.ty.clone(),
+            (true, Type::Array(item)) => (**item).clone(),
+            // The function tells what is wrong.
+            (true, _) => return Ok(None),
+        };
+        let name = name.as_literal().and_then(Value::as_bytes).map(String::from_utf8_lossy);
+        let call = name.and_then(|name| StateOf::of_call(&name).ok()).filter(|_| *given.base() != Type::Nothing);
+        let texts = call.and_then(|call| with_texts(&call.function, std::slice::from_ref(&given)).pop());
+        let Some(texts) = texts.filter(|texts| *texts != given) else { return Ok(None) };
+        *first = self.as_texts(first, if of_items { Type::array(texts.clone()) } else { texts.clone() })?;
+        Ok(Some((given, texts)))
+    }
+
+    /// A value in the type `to`, which is a text or has texts inside.
+    fn as_texts(&self, value: &Expr, to: Type) -> Result<Expr> {
+        let ty = match to.base() {
+            Type::String => super::call_named("toString", vec![value.clone()], &self.env.context)?.ty,
+            _ => to,
+        };
+        // Stored times are written in the session's zone, as in a result and unlike by `toString`.
+        let value = super::coerce(value.clone(), &value.ty.in_session_zone(), &self.env.context)?;
+        super::call::typed_call("__plainText", vec![value], ty, &self.env.context)
     }
 }
 

@@ -42,6 +42,7 @@ fn not_of_itself(name: &str, s: &Scope<'_>) -> Result<()> {
 
 impl Binder<'_> {
     pub(super) fn array_join_clause<'q>(&self, plan: Plan, clause: &ast::ArrayJoin, s: &mut Scope<'q>) -> Result<Plan> {
+        let plan = self.alias_columns(plan, 0..s.sources.len(), false, s);
         let forbidden = s.forbid.replace(Clause::ArrayJoin);
         let mut arrays: Vec<(Col, Expr)> = Vec::new();
         let mut items: Vec<Item> = Vec::new();

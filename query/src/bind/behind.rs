@@ -17,7 +17,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 pub(super) fn readable(schema: &TableSchema) -> impl Iterator<Item = &ColumnDef> {
-    schema.columns.iter().filter(|c| !c.hidden && c.default_kind != DefaultKind::Ephemeral)
+    schema.declared().filter(|c| c.default_kind != DefaultKind::Ephemeral)
 }
 
 /// Whether a table AS a function reads a column that `*` of the function does not show.
@@ -395,7 +395,7 @@ impl<'a> Binder<'a> {
                 // NULL became what the change said.
                 if let Some(text) = before.default.as_ref().filter(|_| own.ty.is_nullable() && !ty.is_nullable()) {
                     let plain = if let Type::LowCardinality(t) = &ty { (**t).clone() } else { ty.clone() };
-                    let default = self.as_of_table(|| self.table_expression(table, &column.name, text, s))?;
+                    let default = self.stored_expression(table, &column.name, text, s)?;
                     let default = cast(default, &plain, context)?;
                     own = call_named("ifNull", vec![retyped(own, &Type::nullable(plain), context)?, default], context)?;
                 }
@@ -428,7 +428,7 @@ impl<'a> Binder<'a> {
             let ty = self.env.context.stored_type(&c.ty);
             source.columns.push(SourceColumn { name: Arc::clone(&c.name), ty, target, asterisk: false });
         }
-        let bound = self.as_default(|| self.as_of_table(|| self.table_expression(table, column, text, s)));
+        let bound = self.as_default(|| self.stored_expression(table, column, text, s));
         if let Some(source) = s.sources.get_mut(table) {
             source.columns.truncate(own);
         }

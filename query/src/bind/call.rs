@@ -157,9 +157,10 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
     }
     match function.name {
         "and" | "or" => args = args.into_iter().map(super::in_set::plain_membership).collect(),
-        // Whether ClickHouse would fold the argument, which is not always whether we do.
+        // Its answer is no constant itself.
         "isConstant" if args.len() == 1 => {
-            return Ok(Expr::literal(Value::UInt(u64::from(args[0].as_literal().is_some())), Type::UInt8));
+            let answer = Expr::literal(Value::UInt(u64::from(is_one_value(&args[0]))), Type::UInt8);
+            return call_named("materialize", vec![answer], context);
         }
         "toColumnTypeName" if args.len() == 1 => {
             let name = crate::func::column_name(&args[0].ty, args[0].as_literal().is_some())?;
@@ -248,7 +249,6 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
             let name = call_named("toString", args.split_off(1), context)?;
             args.push(name);
         }
-        "ignore" => return Ok(Expr::literal(Value::UInt(0), Type::UInt8)),
         "reverse" if matches!(args.as_slice(), [Expr { ty: Type::Array(_), .. }]) => {
             return call_named("arrayReverse", args, context);
         }
@@ -314,7 +314,7 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
     let e = fold(Expr { kind: ExprKind::Call { function, args }, ty }, context)?;
     // ClickHouse's functions over arrays see elements without LowCardinality, and so do those who read their results.
     let over_arrays = function.family == crate::func::Family::Array
-        && !matches!(function.name, "array" | "replicate" | "emptyArrayToSingle")
+        && !matches!(function.name, "array" | "replicate" | "emptyArrayToSingle" | "nested")
         || matches!(function.name, "mapKeys" | "mapValues" | "tupleConcat" | "midpoint" | "timeSeriesStoreTags")
         || matches!(function.name, "nullIf" | "flattenTuple") && matches!(e.ty.base(), Type::Tuple(_));
     // What a lambda makes loses only the outermost.
@@ -457,11 +457,36 @@ pub fn typed_call(name: &str, args: Vec<Expr>, ty: Type, context: &EvalContext) 
 /// a call, made once a batch.
 const FOLDED: u64 = 4 << 20;
 
+/// Whether a call is a constant where its arguments are.
+fn keeps_constants(function: &Function, args: &[Expr]) -> bool {
+    (function.deterministic || function.constant_in_query) && !(function.never_constant)(args)
+}
+
+/// Whether it is a constant in ClickHouse's plan, as is what lambdas make of constants, which [`fold`] leaves.
+pub(super) fn is_planned_constant(e: &Expr) -> bool {
+    match &e.kind {
+        ExprKind::Column(_) | ExprKind::Parameter { .. } => false,
+        ExprKind::Lambda { .. } => e.columns().is_empty() && !e.reads_parameters(0) && e.deterministic(),
+        ExprKind::Call { function, args } if !keeps_constants(function, args) => false,
+        _ => e.children().iter().all(is_planned_constant),
+    }
+}
+
+/// Whether ClickHouse computes one value of it for all rows of a block.
+fn is_one_value(e: &Expr) -> bool {
+    match &e.kind {
+        ExprKind::Call { function, .. } if function.name == "ignore" => true,
+        ExprKind::Call { function, args } if function.name == "identity" || keeps_constants(function, args) => {
+            args.iter().all(is_one_value)
+        }
+        _ => is_planned_constant(e),
+    }
+}
+
 pub(super) fn fold(expr: Expr, context: &EvalContext) -> Result<Expr> {
     let ExprKind::Call { function, args } = &expr.kind else { return Ok(expr) };
     // What a lambda makes is no constant, in ClickHouse's analysis neither: types and errors depend on it.
-    let may = (function.deterministic || function.constant_in_query) && !(function.never_constant)(args);
-    if !may || !args.iter().all(|e| e.as_literal().is_some()) {
+    if !keeps_constants(function, args) || !args.iter().all(|e| e.as_literal().is_some()) {
         return Ok(expr);
     }
     let array = match eval(&expr, &[], 1, context)? {

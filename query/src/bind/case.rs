@@ -76,7 +76,7 @@ impl Binder<'_> {
         }
         if found.as_literal().is_some() && value.as_literal().is_some() {
             // To ClickHouse the choice among constants is none itself.
-            return self.simple_call("identity", vec![found]);
+            return self.simple_call("materialize", vec![found]);
         }
         Ok(found)
     }

@@ -40,6 +40,14 @@ pub(crate) enum AsRead {
     Stale,
 }
 
+/// What MATERIALIZED columns do when one that they read gets new values.
+#[derive(Clone, Copy)]
+pub(crate) enum Readers {
+    Follow,
+    /// As under MATERIALIZE COLUMN.
+    Stay,
+}
+
 /// A table with a scope of its own, and the column of its rows' places.
 type WithPlaces<'q> = (Arc<TableSchema>, Plan, Rc<RefCell<Scan>>, Scope<'q>, Col);
 
@@ -57,7 +65,7 @@ pub(crate) fn successor(found: &TableSchema, now: &TableSchema, id: ColumnId) ->
     if now.column(id).is_some_and(|c| c.hidden == before.hidden) {
         return Ok(id);
     }
-    let named = now.stored_columns().find(|c| !c.hidden && c.name == before.name);
+    let named = now.declared_stored().find(|c| c.name == before.name);
     let gone = || Error::new(Code::NoSuchColumnInTable, format!("There is no column `{}` in table.", before.name));
     named.map(|c| c.id).ok_or_else(gone)
 }
@@ -149,6 +157,18 @@ impl Binder<'_> {
         filter: &ast::Expr,
         updates: &[(ColumnId, &ast::Expr)],
     ) -> Result<Placed> {
+        self.changed_with(table, partition, filter, updates, Readers::Follow)
+    }
+
+    /// The same, with a say in what becomes of the MATERIALIZED columns that read the updated ones.
+    pub(crate) fn changed_with(
+        &self,
+        table: &TableSchema,
+        partition: &Partition,
+        filter: &ast::Expr,
+        updates: &[(ColumnId, &ast::Expr)],
+        readers: Readers,
+    ) -> Result<Placed> {
         let context = &self.env.context;
         // The condition and the values know each other's aliases.
         let mut written = vec![filter.clone()];
@@ -201,7 +221,10 @@ impl Binder<'_> {
             shown.insert(def.id, col.clone());
             stored.insert(def.id, col);
         }
-        let made = made_of(&schema, updates.iter().map(|(id, _)| *id));
+        let made = match readers {
+            Readers::Follow => made_of(&schema, updates.iter().map(|(id, _)| *id)),
+            Readers::Stay => Vec::new(),
+        };
         if let Some(key) = made.iter().find(|def| identifies_rows(&schema, def)) {
             let text = format!(
                 "An updated column affects MATERIALIZED column `{}`, which is a key column. Cannot UPDATE it.",
@@ -283,8 +306,7 @@ impl Binder<'_> {
         s: &mut Scope<'_>,
     ) -> Result<()> {
         let context = &self.env.context;
-        let is_young = |c: &ColumnDef| schema.lineage(c).last().is_some_and(|first| first.since.is_some());
-        let is_blank = |c: &ColumnDef| c.is_stored() && c.default.is_none() && c.ttl.is_none() && is_young(c);
+        let is_blank = |c: &ColumnDef| c.is_stored() && c.default.is_none() && c.ttl.is_none() && schema.is_young(c);
         for (place, def) in readable(schema).enumerate().filter(|(_, c)| is_blank(c)) {
             let (Some(name), Type::Array(item)) = (nested_of(def), &def.ty) else { continue };
             let given = values.iter().find(|(id, _)| schema.column(**id).and_then(nested_of) == Some(name));
@@ -461,19 +483,18 @@ fn ttls_over(schema: &TableSchema, changed: impl Iterator<Item = ColumnId>) -> R
 }
 
 /// MATERIALIZED columns that an update of others changes, each behind those that it reads. Those that read an EPHEMERAL column keep
-/// what they have, since its values are gone; and so do those that read one which is materialized anew.
+/// what they have, since its values are gone.
 pub(crate) fn made_of(schema: &TableSchema, updated: impl Iterator<Item = ColumnId>) -> Vec<&ColumnDef> {
     let reads = |c: &ColumnDef, other: &ColumnDef| {
         c.default.as_ref().is_some_and(|text| reads_column(&schema.columns, text, other))
     };
-    let visible = || schema.columns.iter().filter(|c| !c.hidden);
     let is_computed = |c: &&ColumnDef| {
         matches!(c.default_kind, DefaultKind::Materialized | DefaultKind::Alias)
-            && !visible().any(|input| input.default_kind == DefaultKind::Ephemeral && reads(c, input))
+            && !schema.declared().any(|input| input.default_kind == DefaultKind::Ephemeral && reads(c, input))
     };
-    let updated = updated.filter_map(|id| schema.column(id)).filter(|c| c.default_kind != DefaultKind::Materialized);
+    let updated = updated.filter_map(|id| schema.column(id));
     let (mut next, mut left): (Vec<&ColumnDef>, Vec<&ColumnDef>) =
-        (updated.collect(), visible().filter(is_computed).collect());
+        (updated.collect(), schema.declared().filter(is_computed).collect());
     let mut changed: Vec<&ColumnDef> = Vec::new();
     while !next.is_empty() {
         (next, left) = left.into_iter().partition(|c| next.iter().any(|input| reads(c, input)));

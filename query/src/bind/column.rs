@@ -164,6 +164,14 @@ impl Binder<'_> {
         }
     }
 
+    /// [`Binder::table_expression`] that stands for what ClickHouse has stored: no query's settings or WITH change it.
+    pub(super) fn stored_expression(&self, table: usize, column: &str, text: &str, s: &mut Scope<'_>) -> Result<Expr> {
+        let outer = std::mem::take(&mut s.outer);
+        let bound = self.as_of_table(|| self.table_expression(table, column, text, s));
+        s.outer = outer;
+        bound
+    }
+
     /// The expression that a column has in its table's definition. It sees the table's columns alone: no others in FROM, nor the
     /// SELECT's aliases and groups.
     pub(super) fn table_expression<'q>(

@@ -5,6 +5,7 @@ use super::{Binder, Scope, Source, Target, call_named, cast, coerce, elements};
 use crate::ddl::dictionary::{definition, layout_of, lifetime};
 use crate::engine::dictionaries::Lifetime;
 use crate::expr::{Expr, ExprKind, KeyedRows, eval};
+use crate::func::wide::is_number;
 use crate::func::{Column, EvalContext};
 use crate::plan::Plan;
 use crate::sql::ast;
@@ -62,10 +63,12 @@ pub(super) fn null_apart(part: Expr, ty: &Type, context: &EvalContext) -> Result
     Ok((is_null, cast(value, ty, context)?))
 }
 
-/// A part of a key in its type; NULL stays.
-fn as_key(part: Expr, ty: &Type, context: &EvalContext) -> Result<Expr> {
+/// A part of a key in its type; NULL stays. Stored texts may rely on floats being rounded, and on wide integers being cut.
+fn as_key(f: &ast::FunctionCall, part: Expr, ty: &Type, context: &EvalContext) -> Result<Expr> {
     let ty = if part.ty.is_nullable() { Type::nullable(ty.clone()) } else { ty.clone() };
-    if part.ty.base().is_number() && ty.base().is_integer() && part.ty.base() != ty.base() {
+    let (from, to) = (part.ty.base(), ty.base());
+    let must_fit = from.is_number() && to.is_integer() || is_number(from) && is_number(to) && !f.form.is_stored();
+    if must_fit && from != to {
         // Cut to the key's bits it would be another key.
         let name = Expr::literal(Value::bytes(ty.to_string()), Type::String);
         return call_named("accurateCast", vec![part, name], context);
@@ -75,15 +78,20 @@ fn as_key(part: Expr, ty: &Type, context: &EvalContext) -> Result<Expr> {
         let day = |n: u16| Expr::literal(Value::Int(n.into()), Type::Date32);
         return cast(call_named("clamp", vec![part, day(0), day(u16::MAX)], context)?, &ty, context);
     }
-    cast(part, &ty, context)
+    as_stored(part, &ty, context)
 }
 
-/// A call's default or point of a range in the dictionary's type: a number has to fit an integer, as a key has. Stored texts may
-/// rely on its being cut.
+/// A value in one of a dictionary's types. Texts and days are read in the server's zone, whatever the session's is.
+fn as_stored(e: Expr, ty: &Type, context: &EvalContext) -> Result<Expr> {
+    let named = crate::time::naming_server_zone(&context.stored_type(ty));
+    cast(cast(e, &named, context)?, ty, context)
+}
+
+/// A call's default or point of a range in the dictionary's type: a number has to fit it, as a key has. Stored texts may rely on
+/// its being cut.
 fn fitted(f: &ast::FunctionCall, e: Expr, ty: &Type, context: &EvalContext) -> Result<Expr> {
-    let is_whole = ty.base().is_integer() && *ty.base() != Type::Bool;
-    let must_fit = is_whole && e.ty.base().is_number() && !f.form.is_stored();
-    cast(if must_fit { as_key(e, ty.base(), context)? } else { e }, ty, context)
+    let must_fit = is_number(e.ty.base()) && is_number(ty.base()) && *ty.base() != Type::Bool && !f.form.is_stored();
+    as_stored(if must_fit { as_key(f, e, ty.base(), context)? } else { e }, ty, context)
 }
 
 /// An address that a dictionary of networks is asked for, as one of IPv4 or IPv6.
@@ -272,7 +280,7 @@ impl Binder<'_> {
             let (takes_null, ty) = (complex && column.ty.is_nullable(), &key_type(&dictionary.made_by, column));
             // Names of services and their like are not spread out: there are few to look for.
             let is_coded = !takes_null && *ty == Type::String && part.ty == Type::low_cardinality(Type::String);
-            let part = if is_coded { part } else { as_key(part, ty, context)? };
+            let part = if is_coded { part } else { as_key(f, part, ty, context)? };
             let number = |n: u64| Expr::literal(Value::UInt(n), Type::UInt8);
             match (in_tuple, takes_null) {
                 (true, true) => {

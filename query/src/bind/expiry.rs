@@ -185,8 +185,7 @@ impl Binder<'_> {
             Hidden::TrulyExpired => has_truly_passed(self.env, schema, &expression_of(ttl)?),
             Hidden::InDefaults | Hidden::None => return Ok(None),
         };
-        self.hiding(Hidden::None, || self.as_of_table(|| self.table_expression(table, &column.name, &passed, s)))
-            .map(Some)
+        self.hiding(Hidden::None, || self.stored_expression(table, &column.name, &passed, s)).map(Some)
     }
 
     /// A column's value, and its default from the time on that its TTL tells.

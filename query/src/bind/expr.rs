@@ -35,7 +35,7 @@ impl<'a> Binder<'a> {
         }
         let bound = self.unnamed(e, s)?;
         s.note_written(&bound);
-        Ok(self.nullable_key(bound, s))
+        self.nullable_key(bound, s)
     }
 
     pub(super) fn unnamed<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
@@ -262,7 +262,10 @@ impl<'a> Binder<'a> {
         }
         self.has_settings_of(function.name, &args)?;
         if !f.form.is_stored() {
-            super::refused_calls::check(function.name, &args, &self.env.context)?;
+            super::refused_calls::check(&f.name, function.name, &args, &self.env.context)?;
+        } else if function.name == "ignore" {
+            // Stored texts may rely on its arguments not being computed.
+            return Ok(Expr::literal(Value::UInt(0), Type::UInt8));
         }
         if let Some(e) = self.keep_nullable(&f.name, function, &mut args)? {
             return Ok(e);
@@ -270,10 +273,17 @@ impl<'a> Binder<'a> {
         if let Some(e) = self.of_json_paths(f, function.name, &args)? {
             return Ok(e);
         }
+        if function.name == "tuple"
+            && self.settings().bool_or("enable_named_columns_in_function_tuple", false)?
+            && let Some(e) = self.named_tuple(f, &args, s)?
+        {
+            return Ok(e);
+        }
         if let Some(e) = self.by_settings(f, &mut args)? {
             return Ok(e);
         }
         self.by_text_index(function.name, f, &mut args, s)?;
+        let given = self.prepared_by_name(function.name, &mut args)?;
         let context = &self.env.context;
         let call = |args: Vec<Expr>| match <[Expr; 2]>::try_from(args) {
             // As the key of a JOIN a tuple stays one: NULL is a value of it there.
@@ -289,7 +299,7 @@ impl<'a> Binder<'a> {
             Some(args) => tried(call(args))?.ok_or(e),
             None => Err(e),
         })?;
-        Ok(self.in_blocks(bound, s))
+        Ok(self.in_blocks(self.state_of_given(bound, given)?, s))
     }
 
     /// By the setting `cast_keep_nullable` the result of a CAST may be NULL where its argument may. The call, where it becomes

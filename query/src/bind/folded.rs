@@ -327,7 +327,7 @@ impl Binder<'_> {
         let keys = key.iter().chain(partition).map(|id| of_id(offered, id)).collect::<Result<Vec<&Col>>>()?;
         let named = |name: &Option<Arc<str>>| -> Result<Option<&Col>> {
             let Some(name) = name else { return Ok(None) };
-            let def = schema.columns.iter().find(|c| !c.hidden && c.name == *name).ok_or_else(missing)?;
+            let def = schema.declared().find(|c| c.name == *name).ok_or_else(missing)?;
             of_id(offered, &def.id).map(Some)
         };
         let arrival = of_id(offered, &fold.arrival)?;

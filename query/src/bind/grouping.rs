@@ -1,7 +1,8 @@
 //! GROUP BY: its keys, and what the list, HAVING and ORDER BY may say of them.
 
+use super::call::is_planned_constant;
 use super::star::Item;
-use super::{Binder, Scope};
+use super::{Binder, Scope, coerce};
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, ColId};
 use crate::sql::ast;
@@ -67,7 +68,10 @@ impl Binder<'_> {
                 Type::LowCardinality(inner) => Type::low_cardinality(inner.base().clone()),
                 own => own.base().clone(),
             };
-            let plain = a.as_literal().map(|value| Expr::literal(value.clone(), ty).key());
+            let plain = match a.as_literal() {
+                Some(value) => Some(Expr::literal(value.clone(), ty).key()),
+                None => a.call("__coerce").and_then(<[Expr]>::first).filter(|e| is_planned_constant(e)).map(Expr::key),
+            };
             let own = |(key, column): &(String, Col)| {
                 *key == a.key()
                     || plain.as_ref() == Some(key)
@@ -97,19 +101,20 @@ impl Binder<'_> {
 
     /// A key of several sets is NULL behind the aggregation where the row's set is without it (group_by_use_nulls). A constant
     /// gets the type and keeps its value, as in ClickHouse.
-    pub(super) fn nullable_key(&self, e: Expr, s: &Scope<'_>) -> Expr {
+    pub(super) fn nullable_key(&self, e: Expr, s: &Scope<'_>) -> Result<Expr> {
         let Some(grouped) = s.grouped.as_ref().filter(|g| g.sets.is_some() && !s.in_aggregate && !s.plain) else {
-            return e;
+            return Ok(e);
         };
         if !grouped.keys.iter().any(|(_, c)| c.ty.is_nullable()) {
-            return e;
+            return Ok(e);
         }
         let text = e.key();
-        match grouped.keys.iter().find(|(key, c)| *key == text && c.ty != e.ty) {
+        Ok(match grouped.keys.iter().find(|(key, c)| *key == text && c.ty != e.ty) {
             Some((_, column)) if e.as_literal().is_some() => Expr { kind: e.kind, ty: column.ty.clone() },
+            Some((_, column)) if is_planned_constant(&e) => coerce(e, &column.ty, &self.env.context)?,
             Some((_, column)) => column.expr(),
             None => e,
-        }
+        })
     }
 
     /// The key that an expression is as a whole, where its parts may be keys too and become NULL for other sets than it does.
@@ -141,7 +146,8 @@ impl Binder<'_> {
             if x.as_literal().is_some() {
                 return None;
             }
-            let (id, ty) = keys.get(&x.key())?;
+            // A constant keeps its value in totals, and in the sets that are without it.
+            let (id, ty) = keys.get(&x.key()).filter(|_| !is_planned_constant(x))?;
             // What functions see of a column that an engine folds.
             if ty.without_simple() == x.ty {
                 return Some(Expr::column(*id, x.ty.clone()));
@@ -272,20 +278,24 @@ impl Scope<'_> {
     }
 }
 
-/// Keys of GROUP BY ALL: the largest expressions of the list without aggregates and window functions. Parts that only the binder
-/// has made do not count: of `CASE k WHEN 1 THEN count() END` the key is `k`, not `k = 1`.
-pub(super) fn all_keys<'q>(items: &[Item], s: &Scope<'q>) -> Vec<Expr> {
+/// The columns of aggregates and window functions, and those of the calls of arrayJoin over them.
+pub(super) fn made_of_groups(s: &Scope<'_>) -> BTreeSet<ColId> {
     let windows = s.windows.iter().map(|w| w.column.id);
     let untold = s.grouped.as_ref().and_then(|grouped| grouped.untold);
     let mut made: BTreeSet<ColId> = s.aggs.iter().map(|(id, _, _)| *id).chain(windows).chain(untold).collect();
-    // So are the items of arrays of them, whose other parts are keys. Each call of arrayJoin stands behind those that it reads.
-    let mut arrays = Vec::new();
+    // Each call of arrayJoin stands behind those that it reads.
     for (id, _, array) in &s.pending {
         if array.columns().iter().any(|c| made.contains(c)) {
             made.insert(*id);
-            arrays.push((*id, array));
         }
     }
+    made
+}
+
+/// Keys of GROUP BY ALL: the largest expressions of the list without aggregates and window functions. Parts that only the binder
+/// has made do not count: of `CASE k WHEN 1 THEN count() END` the key is `k`, not `k = 1`.
+pub(super) fn all_keys<'q>(items: &[Item], s: &Scope<'q>) -> Vec<Expr> {
+    let made = made_of_groups(s);
     let is_plain = |e: &Expr| !e.columns().iter().any(|c| made.contains(c)) && !e.reads_parameters(0);
     let is_written = |e: &Expr| {
         matches!(e.kind, ExprKind::Column(_)) || s.written.as_ref().is_some_and(|written| written.contains(&e.key()))
@@ -297,7 +307,8 @@ pub(super) fn all_keys<'q>(items: &[Item], s: &Scope<'q>) -> Vec<Expr> {
             continue;
         }
         let mut wholes = vec![&item.expr];
-        for (id, array) in arrays.iter().rev() {
+        // The other parts of an array that holds an aggregate are keys.
+        for (id, _, array) in s.pending.iter().rev().filter(|(id, ..)| made.contains(id)) {
             if wholes.iter().any(|whole| whole.columns().contains(id)) {
                 wholes.push(array);
             }

@@ -103,7 +103,8 @@ impl Binder<'_> {
         match (f.name.as_str(), second) {
             ("dictIsIn", Some(ancestor)) => {
                 let is_in = call_named("has", vec![found, number(&ancestor)?], context)?;
-                or_null(or_null(is_in, &key)?, &ancestor).map(Some)
+                let is_in = or_null(or_null(is_in, &key)?, &ancestor)?;
+                super::as_call_of(is_in, &[key.clone(), ancestor], context).map(Some)
             }
             ("dictGetRoot", _) => {
                 let last = Expr::literal(Value::Int(-1), Type::Int8);

@@ -40,7 +40,7 @@ impl Binder<'_> {
         if function == "indexHint" {
             s.forget_items(args.iter().flat_map(Expr::columns).collect(), first);
             // It is no constant for the types of calls around it.
-            return call_named("materialize", vec![flag(true)], &self.env.context).map(Some);
+            return call_named("identity", vec![flag(true)], &self.env.context).map(Some);
         }
         let ("if" | "multiIf", [condition, then, otherwise]) = (function, args) else { return Ok(None) };
         let Some(holds) = truth(condition) else { return Ok(None) };

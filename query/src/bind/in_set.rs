@@ -11,6 +11,7 @@ use super::{Binder, Scope};
 use crate::engine::size_limits::Limited;
 use crate::expr::{Expr, ExprKind, SharedSet, ValueSet};
 use crate::sql::ast;
+use asked::Question;
 pub(super) use asked::{Asked, Members};
 use kinds::{array_depth, counts_by_number, is_numeric, is_time, loses_ticks};
 use olly_types::error::tried;
@@ -42,18 +43,22 @@ impl<'a> Binder<'a> {
         let mut sought = |left: Expr, as_it_is: bool| whole.take_if(|_| as_it_is).unwrap_or(left);
         // Then the answer is one too, on which a type may depend.
         let is_constant = left.columns().is_empty();
+        let question = Question { negated, is_stored: f.form.is_stored() };
         let found = match &right.kind {
             ast::ExprKind::Subquery(q) => self.to_run(is_constant, || {
                 let bound = self.subquery(q, s)?;
-                self.in_query(sought(left, null_is_value), (q.as_ref(), bound), negated, Members::Query, s)
+                self.in_query(sought(left, null_is_value), (q.as_ref(), bound), question, Members::Query, s)
             })?,
             ast::ExprKind::Identifier(parts) if self.is_table(parts, s) => {
-                self.to_run(is_constant, || self.in_table(sought(left, null_is_value), parts, negated, s))?
+                self.to_run(is_constant, || self.in_table(sought(left, null_is_value), parts, question, s))?
             }
             _ => {
                 let (written, right) = (right, self.side_of_in(right, s)?);
                 match listed::members(&left.ty, &right) {
                     Some((members, types)) => {
+                        if !question.is_stored {
+                            listed::check_times(&left.ty, &types)?;
+                        }
                         of_null = null_is_value.then(|| listed::of_null(&members, negated));
                         self.constant_set(left, members, types, negated)?
                     }
@@ -240,6 +245,10 @@ impl<'a> Binder<'a> {
         }
         if let Some(n) = value.as_i128().filter(|_| counts_by_number(&from, to)) {
             return self.member(Value::Int(n as i64), &Type::Int64, to);
+        }
+        if from == Type::Float32 && to.decimal_digits().is_some() {
+            // ClickHouse has each constant float in 64 bits, where the Float32 0.1 is not the decimal 0.1.
+            return self.member(value, &Type::Float64, to);
         }
         let fraction = matches!(value, Value::Float(f) if f.fract() != 0.0) && from == Type::Float64;
         if *to == Type::String && !(from.is_string() || from.is_integer() || from.is_enum() || fraction) {

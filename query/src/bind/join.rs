@@ -9,6 +9,7 @@ use super::case::truth;
 use super::column::place;
 use super::join_on::{Keyed, constants, equality, ids, joins, last_of_keys, settle, with_arrays, within};
 use super::marks::take_off;
+use super::random::has_random_column;
 use super::virtuals::is_virtual;
 use super::{Binder, Scope, Source, SourceColumn, Target};
 use crate::bind::Clause;
@@ -20,6 +21,7 @@ use olly_types::schema::ColumnDef;
 use olly_types::schema::Engine;
 use olly_types::{Code, Error, Result, Type};
 use std::borrow::Cow;
+use std::ops::Range;
 use using::{Using, common_columns, has_dot, is_renamed};
 
 /// What a column of USING means without a table's name.
@@ -149,19 +151,16 @@ impl Binder<'_> {
             return Err(Error::new(Code::MultipleExpressionsForAlias, text));
         }
         s.add_joined(&join.table, source);
-        if s.sources.iter().any(|t| t.totals.is_some()) {
+        let has_totals = s.sources.iter().any(|t| t.totals.is_some());
+        if has_totals {
             s.beside_totals.extend([&left, &right].into_iter().flat_map(super::constant_columns::of));
         }
         // NATURAL JOIN without a common column is an inner one, whichever it says.
         let natural = join.constraint == ast::JoinConstraint::Natural && join.strictness.is_none() && !old;
         let is_inner = natural && common_columns(&s.sources, join.span).is_empty();
         let way = if is_inner { Way::of(JoinKind::Inner, strictness)? } else { way };
-        if way.optional[0] {
-            left = self.alias_columns(left, 0..before, s);
-        }
-        if way.optional[1] {
-            right = self.alias_columns(right, before..before + 1, s);
-        }
+        left = self.alias_columns(left, 0..before, way.optional[0] || has_totals, s);
+        right = self.alias_columns(right, before..before + 1, way.optional[1] || has_totals, s);
         let (mut on, mut conditions, mut using) = (Vec::new(), Vec::new(), Vec::new());
         match &join.constraint {
             ast::JoinConstraint::None if matches!(join.kind, JoinKind::Cross | JoinKind::Comma) => {}
@@ -202,7 +201,7 @@ impl Binder<'_> {
                     note_equal(e, before, s);
                 }
                 let keep = s.forbid.replace(Clause::JoinOn);
-                conditions = self.conditions(e, s)?;
+                conditions = self.conditions(e, &right, s)?;
                 conditions.iter_mut().for_each(take_off);
                 s.forbid = keep;
                 [left, right] = with_arrays([left, right], s)?;
@@ -244,11 +243,15 @@ impl Binder<'_> {
         }
     }
 
-    /// Columns of tables that may have nothing for a row that are computed of others (ALIAS, and those that came later than rows),
-    /// computed where there is one. A constant ALIAS is one in all rows, as in ClickHouse. What cannot be bound says so to who names it.
-    fn alias_columns<'q>(&self, plan: Plan, tables: std::ops::Range<usize>, s: &mut Scope<'q>) -> Plan {
-        let mut exprs = Vec::new();
+    /// Columns of tables that are computed of others (ALIAS, and those that came later than rows), computed for the tables' own rows:
+    /// `all` where a later row may have none of these, else the random ones, which stay the same where a row is repeated.
+    /// A constant ALIAS is one in all rows, as in ClickHouse. What cannot be bound says so to who names it.
+    pub(super) fn alias_columns(&self, mut plan: Plan, tables: Range<usize>, all: bool, s: &mut Scope<'_>) -> Plan {
         for t in tables {
+            if !all && !s.sources.get(t).is_some_and(has_random_column) {
+                continue;
+            }
+            let mut exprs = Vec::new();
             for c in 0..s.sources.get(t).map_or(0, |source| source.columns.len()) {
                 let made = s
                     .sources
@@ -262,6 +265,7 @@ impl Binder<'_> {
                 if let Ok(e) = self.source_column(s, t, c)
                     && !matches!(e.kind, ExprKind::Column(_))
                     && (!is_alias || e.as_literal().is_none())
+                    && (all || e.has_random())
                 {
                     let column = Col { id: self.fresh(), ty: e.ty.clone() };
                     let value = column.expr();
@@ -270,8 +274,10 @@ impl Binder<'_> {
                     exprs.push((column, e));
                 }
             }
+            plan = self.share_random(plan, exprs.iter_mut().map(|(_, e)| e).collect(), Vec::new(), &[]);
+            plan = extended(plan, exprs);
         }
-        extended(plan, exprs)
+        plan
     }
 
     /// The join of two plans, the second of which is the optional one, if one is.

@@ -9,7 +9,7 @@ use crate::plan::cut::{Count, Cut};
 use crate::plan::{Inequality, Join, Pick, Plan};
 use crate::sql::ast;
 use crate::sql::walk::for_each_child;
-use olly_types::{Error, Result, Type, Value};
+use olly_types::{Code, Error, Result, Type, Value};
 
 /// Of UInt64 and a signed integer, which have no common type, the one that shows the values which both have.
 pub(super) fn narrower(a: &Type, b: &Type) -> Option<Type> {
@@ -35,7 +35,7 @@ pub(super) struct Keyed {
 impl Binder<'_> {
     /// The conditions that must all hold where this one does. `a <=> b` is two equalities, by which rows are found, however it is written
     /// and in an alternative too.
-    pub(super) fn conditions<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Vec<Expr>> {
+    pub(super) fn conditions<'q>(&self, e: &ast::Expr, right: &Plan, s: &mut Scope<'q>) -> Result<Vec<Expr>> {
         let call = |name: &str| match &e.kind {
             ast::ExprKind::Function(f) if e.alias.is_none() && f.name.eq_ignore_ascii_case(name) => Some(&f.args[..]),
             _ => None,
@@ -44,14 +44,19 @@ impl Binder<'_> {
             return self.same_value(self.expr(a, s)?, self.expr(b, s)?);
         }
         if let Some(all @ [_, _, ..]) = call("and") {
-            return Ok(all.iter().map(|e| self.conditions(e, s)).collect::<Result<Vec<_>>>()?.concat());
+            return Ok(all.iter().map(|e| self.conditions(e, right, s)).collect::<Result<Vec<_>>>()?.concat());
         }
         let bound = match call("or") {
             Some(any @ [_, _, ..]) => {
-                let any = any.iter().map(|e| self.conditions(e, s).and_then(|all| self.logical("and", all, s)));
+                let any = any.iter().map(|e| self.conditions(e, right, s).and_then(|all| self.logical("and", all, s)));
                 self.logical("or", any.collect::<Result<_>>()?, s)?
             }
-            _ => self.expr(e, s)?,
+            _ => self.expr(e, s).or_else(|error| {
+                if let (Code::IllegalTypeOfArgument, Some([a, b])) = (error.code, call("equals")) {
+                    self.check_text_as_key(self.expr(a, s)?, self.expr(b, s)?, right)?;
+                }
+                Err(error)
+            })?,
         };
         let mut any: Vec<Expr> = bound.operands("or").into_iter().cloned().collect();
         while let Some((equality, nulls, [a, b])) = null_safe(&any) {
@@ -63,6 +68,18 @@ impl Binder<'_> {
             any.remove(nulls);
         }
         Ok(vec![self.logical("or", any, s)?])
+    }
+
+    /// ClickHouse asks for the common type of keys (386) before rows come, and only these tell it that a text equals no number with
+    /// a fraction (43).
+    fn check_text_as_key(&self, a: Expr, b: Expr, right: &Plan) -> Result<()> {
+        let has_fraction = |e: &Expr| e.ty.base().scale().is_some() || e.ty.base().decimal_digits().is_some();
+        let is_pair = |text: &Expr, other: &Expr| text.ty.base().is_string() && has_fraction(other);
+        let right = ids(right);
+        if (is_pair(&a, &b) || is_pair(&b, &a)) && within(&a, &right) != within(&b, &right) {
+            self.join_key(a, b)?;
+        }
+        Ok(())
     }
 
     /// What a name of USING means on the left where a setting lets the aliases of the list come first. It sees the tables before

@@ -1,10 +1,11 @@
 //! Calls that settings give another meaning.
 
 use super::call::{cast, element, over_dictionary, typed_call};
-use super::{Binder, call_named, coerce};
+use super::names::Names;
+use super::{Binder, Scope, call_named, coerce};
 use crate::expr::Expr;
-use crate::sql::ast;
 use crate::sql::display::is_plain_ident;
+use crate::sql::{Namer, ast};
 use crate::typing::{are_floats_and_numbers, common_type};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeSet;
@@ -15,7 +16,6 @@ impl Binder<'_> {
     pub(super) fn by_settings(&self, f: &ast::FunctionCall, args: &mut [Expr]) -> Result<Option<Expr>> {
         let on = |setting: &str, default| self.settings().bool_or(setting, default);
         match f.name.to_ascii_lowercase().as_str() {
-            "tuple" if on("enable_named_columns_in_function_tuple", false)? => self.named_tuple(f, args),
             // Not outside of queries: keys, defaults and their like are computed whatever a session has set.
             name @ ("if"
             | "multiif"
@@ -138,10 +138,15 @@ impl Binder<'_> {
     }
 
     /// A tuple whose elements have the names of what they are made of, where all have one.
-    fn named_tuple(&self, f: &ast::FunctionCall, args: &mut [Expr]) -> Result<Option<Expr>> {
+    pub(super) fn named_tuple(&self, f: &ast::FunctionCall, args: &[Expr], s: &Scope<'_>) -> Result<Option<Expr>> {
+        let parameters = &self.parameters();
         let name = |e: &ast::Expr| match (&e.alias, &e.kind) {
             (Some(alias), _) => Some(alias.value.clone()),
-            (None, ast::ExprKind::Identifier(parts)) => parts.last().map(|p| p.value.clone()),
+            // Stored texts may ask for the element of `t.x` as `x`.
+            (None, ast::ExprKind::Identifier(parts)) if f.form.is_stored() => parts.last().map(|p| p.value.clone()),
+            (None, ast::ExprKind::Identifier(parts)) => {
+                Some(Names { scope: s, parameters, subqueries: 0 }.identifier(parts))
+            }
             _ => None,
         };
         let names: Option<Vec<String>> = f.args.iter().map(name).collect();

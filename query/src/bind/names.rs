@@ -36,14 +36,24 @@ impl Names<'_, '_> {
             || item.part.as_ref().is_some_and(|part| written().strip_suffix(part).is_some_and(|t| t.ends_with('.')))
     }
 
+    /// Whether the name of the source `t` may mean something else. ClickHouse takes the qualifiers of `db.t.x` off one by one, and
+    /// stops there.
+    fn needs_database(&self, table: Option<&str>, t: usize) -> bool {
+        let is_second = t > 0 || self.scope.sources.len() > 2;
+        table.is_some_and(|table| names_a_value(self.scope, t, table)) || is_second && self.names_another(table, t)
+    }
+
+    fn names_another(&self, table: Option<&str>, t: usize) -> bool {
+        let is_named = |other: &super::Source| other.alias.as_deref() == table || other.own_name() == table;
+        self.scope.sources.iter().enumerate().any(|(o, other)| o != t && is_named(other))
+    }
+
     /// Names that keep their table, which is the source `t`: its database stays only where the table's name means something else too.
     fn qualified(&self, names: &[&str], t: usize) -> String {
         let sources = &self.scope.sources;
         let [_, rest @ ..] = names else { return String::new() };
         let table = rest.first().copied();
-        let is_named = |other: &super::Source| other.alias.as_deref() == table || other.own_name() == table;
-        let is_taken = table.is_some_and(|table| names_a_value(self.scope, t, table))
-            || sources.iter().enumerate().any(|(o, other)| o != t && is_named(other));
+        let is_taken = table.is_some_and(|table| names_a_value(self.scope, t, table)) || self.names_another(table, t);
         let is_spare = !is_taken && sources.get(t).is_some_and(|source| source.is_in_database(names));
         if is_spare { rest.join(".") } else { names.join(".") }
     }
@@ -132,6 +142,7 @@ impl crate::sql::Namer for Names<'_, '_> {
                 let is_twice = is_alike(source) && others().any(|(_, other)| is_alike(other));
                 // The bare name may mean something else.
                 let taken = taken
+                    || in_database && !self.scope.is_stored && self.needs_database(table, t)
                     || self.scope.aliases.contains_key(&rest)
                     || self.scope.merged.get(&rest).is_some_and(|m| m.right || is_twice && !self.scope.is_earlier);
                 return if taken { self.qualified(&names, t) } else { rest };

@@ -1,10 +1,13 @@
 //! Random functions: equal calls of one SELECT or mutation are one call. Beside arrayJoin they are called before it, as those are
 //! that count rows.
 
-use super::join::extended;
-use super::{Binder, Scope};
+use super::join::{extended, made};
+use super::{Binder, Scope, Source, Target};
 use crate::expr::{Expr, ExprKind, certain_arguments, may_fail};
+use crate::func::registry;
 use crate::plan::{Col, ColId, Plan};
+use crate::sql::walk::find_call;
+use crate::sql::{ast, expression_of};
 use std::collections::{BTreeMap, HashMap};
 
 /// Random calls in the arguments of each other that are shared: each takes a step of the plan.
@@ -102,6 +105,19 @@ impl Binder<'_> {
         let plan = self.share_random(plan, exprs.iter_mut().map(|(_, e)| e).collect(), Vec::new(), &[]);
         Plan::Project { input: plan.into(), exprs }
     }
+}
+
+/// Whether a table draws a column by chance as it is read. The texts tell: to bind them would load the dictionaries that they name.
+pub(super) fn has_random_column(source: &Source) -> bool {
+    let is_random = |f: &ast::FunctionCall| registry::find(&f.name).is_some_and(|function| function.is_random());
+    let draws = |text: &str| expression_of(text).is_ok_and(|e| find_call(&e, &is_random).is_some());
+    source.columns.iter().filter(|c| made(source, c, false)).any(|c| match (&c.target, &source.scan) {
+        (Target::Alias(text), _) => draws(text),
+        (Target::Stored(id), Some(scan)) => {
+            scan.borrow().snapshot.schema().column(*id).and_then(|c| c.default.as_deref()).is_some_and(draws)
+        }
+        _ => false,
+    })
 }
 
 /// What an expression has of random calls.

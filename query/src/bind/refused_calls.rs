@@ -1,15 +1,28 @@
 //! Calls that ClickHouse refuses, or answers wrongly, although our functions have an answer. They keep it, since stored texts may
 //! rely on it, and so do calls that the binder makes (IN uses `accurateCastOrNull`).
 
+use crate::agg::combinator::state::holds_its_results;
 use crate::expr::Expr;
 use crate::func::EvalContext;
 use crate::func::num::illegal;
 use crate::typing::common_type;
 use olly_types::{Code, Error, Result, Type, Value};
 
-/// ClickHouse's error for such a call in a query.
-pub(super) fn check(function: &str, args: &[Expr], context: &EvalContext) -> Result<()> {
+/// ClickHouse's error for such a call in a query, where the function is `written` so.
+pub(super) fn check(written: &str, function: &str, args: &[Expr], context: &EvalContext) -> Result<()> {
     match (function, args) {
+        // Under these names the functions give a DateTime alone, and take no precision.
+        (_, [x, digits, rest @ ..]) if has_32_bits(written) && digits.ty.is_integer() => match (x.ty.base(), rest) {
+            (Type::Nothing, _) => Ok(()),
+            (_, []) => Err(illegal(&digits.ty, written)),
+            _ => Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, format!("{written} takes 1 or 2 arguments"))),
+        },
+        ("CAST", [_, ty]) => match ty.as_literal().and_then(Value::as_bytes) {
+            Some(text) if text.starts_with(b"SimpleAggregateFunction") => {
+                holds_its_results(&Type::parse(&String::from_utf8_lossy(text))?)
+            }
+            _ => Ok(()),
+        },
         ("hex" | "bin", [arg]) => has_digits(function, arg.ty.base()),
         ("transform", [x, sought, ..]) => {
             can_be_found(sought, x.ty.base(), context)?;
@@ -32,6 +45,7 @@ pub(super) fn check(function: &str, args: &[Expr], context: &EvalContext) -> Res
                 .and_then(Value::as_bytes)
                 .map_or(Ok(()), |name| super::aggregate_parameters::check_named(name, ty))
         }
+        ("portRFC", _) => has_constants(function, args, &[1]),
         ("rightPadUTF8", _) => has_constants(function, args, &[2]),
         ("accurateCastOrNull", [_, ty, ..]) => has_null(ty),
         ("arrayElement" | "arrayElementOrNull", [map, x]) => is_key(function, map.ty.base(), x.ty.base()),
@@ -61,6 +75,10 @@ pub(super) fn check(function: &str, args: &[Expr], context: &EvalContext) -> Res
         }
         _ => Ok(()),
     }
+}
+
+fn has_32_bits(name: &str) -> bool {
+    name == "toDateTime32" || name.starts_with("parseDateTime32BestEffort")
 }
 
 /// Error 44 for a column where ClickHouse wants a constant to know the call's type. Zones and modes it looks at only in each block,
@@ -206,9 +224,11 @@ fn can_be_found(sought: &Expr, ty: &Type, context: &EvalContext) -> Result<()> {
 fn has_null(name_of_type: &Expr) -> Result<()> {
     let Some(Value::Bytes(text)) = name_of_type.as_literal() else { return Ok(()) };
     let ty = Type::parse(&String::from_utf8_lossy(text))?;
-    if ty.is_nullable() || ty.can_be_nullable() {
+    if !ty.is_or_holds(|part| !part.is_nullable() && !part.can_be_nullable()) {
         return Ok(());
     }
-    let text = format!("Type {ty} is not supported for accurateCastOrNull because it cannot be inside Nullable");
+    let text = format!(
+        "Type {ty} is not supported for accurateCastOrNull because it, or a part of it, cannot be inside Nullable"
+    );
     Err(Error::new(Code::IllegalTypeOfArgument, text))
 }

@@ -27,25 +27,8 @@ impl Ratio {
         Ratio { over: over / a.max(1), under: under / a.max(1) }
     }
 
-    /// The value of a number's text: `0.1`, `1e-3`.
-    fn of_text(text: &str) -> Option<Ratio> {
-        let (digits, exponent) = match text.split_once(['e', 'E']) {
-            Some((digits, exponent)) => (digits, exponent.parse::<i32>().ok()?),
-            None => (text, 0),
-        };
-        let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-        let digits: u128 = format!("{whole}{fraction}").parse().ok()?;
-        let exponent = exponent.checked_sub(i32::try_from(fraction.len()).ok()?)?;
-        let power = 10u128.checked_pow(exponent.unsigned_abs())?;
-        Some(if exponent < 0 { Ratio::new(digits, power) } else { Ratio::new(digits.checked_mul(power)?, 1) })
-    }
-
     fn written(ratio: &ast::SampleRatio) -> Option<Ratio> {
-        let over = Ratio::of_text(&ratio.numerator)?;
-        let Some(under) = &ratio.denominator else { return Some(over) };
-        let under = Ratio::of_text(under)?;
-        let (over, under) = (over.over.checked_mul(under.under)?, over.under.checked_mul(under.over)?);
-        (under > 0).then(|| Ratio::new(over, under))
+        ratio.fraction().map(|(over, under)| Ratio::new(over, under))
     }
 
     /// More than all is a number of rows: their part of so many.
@@ -168,9 +151,10 @@ mod tests {
 
     #[test]
     fn ratios_are_exact() {
-        assert_eq!(Ratio::of_text("0.10"), Some(Ratio { over: 1, under: 10 }));
-        assert_eq!(Ratio::of_text("1e-3"), Some(Ratio { over: 1, under: 1000 }));
-        assert_eq!(Ratio::of_text("5000").map(|r| r.relative(1000)), Some(Ratio { over: 1, under: 1 }));
+        let of_text = |text: &str| Ratio::written(&ast::SampleRatio { numerator: text.into(), denominator: None });
+        assert_eq!(of_text("0.10"), Some(Ratio { over: 1, under: 10 }));
+        assert_eq!(of_text("1e-3"), Some(Ratio { over: 1, under: 1000 }));
+        assert_eq!(of_text("5000").map(|r| r.relative(1000)), Some(Ratio { over: 1, under: 1 }));
         assert_eq!(Ratio::new(95, 100).plus(Ratio::new(1, 10)), Some(Ratio { over: 21, under: 20 }));
         assert_eq!(Ratio::new(1, 10).of(1 << 32), Some(429_496_729));
     }

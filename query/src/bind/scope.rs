@@ -19,7 +19,7 @@ pub(crate) struct Scope<'q> {
     pub is_named_pair: bool,
     /// It has more than two, so that the first join prefers none of its own for a name either.
     pub joins_several: bool,
-    /// Rows of a block of the first of them, where that is a query (see `block_size.rs`).
+    /// Rows of a block of FROM's first table, where that is a query (see `block_size.rs`).
     pub read_block: Option<usize>,
     /// What the names of USING stand for.
     pub merged: HashMap<String, join::Merged>,
@@ -123,7 +123,8 @@ impl<'q> Scope<'q> {
     /// For the constants of LIMIT and WITH FILL: the query's names, but for those of its tables.
     pub fn without_tables(mut self) -> Scope<'q> {
         self.cache.retain(|_, value| value.as_literal().is_some());
-        Scope { aliases: self.aliases, cache: self.cache, is_earlier: self.is_earlier, ..Scope::new(self.outer) }
+        let (is_earlier, is_stored) = (self.is_earlier, self.is_stored);
+        Scope { aliases: self.aliases, cache: self.cache, is_earlier, is_stored, ..Scope::new(self.outer) }
     }
 
     /// Whether a table of FROM has an ALIAS column of this name.

@@ -15,7 +15,9 @@ use crate::func::Column;
 use crate::plan::{Col, Plan};
 use crate::sql::ast::{self, ExprKind, Literal};
 use crate::typing::common_type;
+use converted::Written;
 use olly_types::hash::content_hash;
+use olly_types::schema::Engine;
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
@@ -64,8 +66,8 @@ impl Binder<'_> {
                 };
                 Ok(self.zeros(count, alias, None))
             }
-            "values" => self.values(&f.args, alias, true),
-            "SQLStandardValues" => self.rows_of_values(None, &f.args, alias, true),
+            "values" => self.values(&f.args, alias, Written::of(f)),
+            "SQLStandardValues" => self.rows_of_values(None, &f.args, alias, Written::of(f)),
             "null" => {
                 let columns = self.structure_of_null(f)?.unwrap_or_else(|| vec![("dummy".into(), Type::UInt8)]);
                 let columns = columns.into_iter().map(|(name, ty)| Ok((name, ty.clone(), array_of(&[], &ty)?)));
@@ -101,7 +103,7 @@ impl Binder<'_> {
             "file" => self.file(f, alias),
             "format" => self.data(f, alias),
             "dictionary" => match f.args.as_slice() {
-                [name] => self.dictionary_table(&self.name_of(f, name, &[])?, alias),
+                [name] => self.dictionary_table(f, &self.name_of(f, name, &[])?, alias),
                 _ => Err(arguments(f, "the name of a dictionary")),
             },
             "generateRandom" => self.random(f, alias),
@@ -122,15 +124,21 @@ impl Binder<'_> {
         }
     }
 
-    /// `dictionary('name')`
-    fn dictionary_table(&self, name: &ast::TableName, alias: Option<String>) -> Result<(Plan, Source)> {
+    /// `dictionary('name')`. Stored texts may name any table there.
+    fn dictionary_table(
+        &self,
+        f: &ast::FunctionCall,
+        name: &ast::TableName,
+        alias: Option<String>,
+    ) -> Result<(Plan, Source)> {
         let database = name.database.as_ref().map_or(&*self.env.database, |d| d.value.as_str());
-        self.named_table(name, alias).map_err(|e| match self.env.shared.catalog.table(database, &name.name.value) {
-            None if matches!(e.code, Code::UnknownTable | Code::UnknownDatabase) => {
-                Error::new(Code::BadArguments, format!("Dictionary (`{}`) not found", name.name.value))
-            }
-            _ => e,
-        })
+        let table = self.env.shared.catalog.table(database, &name.name.value);
+        let missing = || Error::new(Code::BadArguments, format!("Dictionary (`{}`) not found", name.name.value));
+        if table.as_ref().is_some_and(|t| t.engine != Engine::Dictionary) && !f.form.is_stored() {
+            return Err(missing());
+        }
+        let is_unknown = |e: &Error| table.is_none() && matches!(e.code, Code::UnknownTable | Code::UnknownDatabase);
+        self.named_table(name, alias).map_err(|e| if is_unknown(&e) { missing() } else { e })
     }
 
     /// `viewIfPermitted(query ELSE function(…))`: the function's rows are for who may not read those of the query.
@@ -211,7 +219,7 @@ impl Binder<'_> {
         let parsed = crate::sql::parse_expression(&call, Default::default())
             .map_err(|e| Error::new(Code::SyntaxError, e.to_string()))?;
         match parsed.kind {
-            ExprKind::Function(f) => self.values(&f.args, alias, false),
+            ExprKind::Function(f) => self.values(&f.args, alias, Written::InFormat),
             _ => Err(Error::new(Code::CannotParseText, "Cannot parse the rows of Values")),
         }
     }
@@ -446,7 +454,7 @@ impl Binder<'_> {
     // ---- rows in the query ----
 
     /// `values('a UInt8, b String', (1, 'x'), …)`, or without the structure.
-    fn values(&self, args: &[ast::Expr], alias: Option<String>, exact: bool) -> Result<(Plan, Source)> {
+    fn values(&self, args: &[ast::Expr], alias: Option<String>, written: Written) -> Result<(Plan, Source)> {
         let structure = match args {
             // To ClickHouse a text that is computed here is a row.
             [
@@ -457,7 +465,7 @@ impl Binder<'_> {
             _ => None,
         };
         let rows = args.get(usize::from(structure.is_some())..).unwrap_or_default();
-        self.rows_of_values(structure, rows, alias, exact)
+        self.rows_of_values(structure, rows, alias, written)
     }
 
     fn rows_of_values(
@@ -465,7 +473,7 @@ impl Binder<'_> {
         structure: Option<Vec<(String, Type)>>,
         rows: &[ast::Expr],
         alias: Option<String>,
-        exact: bool,
+        written: Written,
     ) -> Result<(Plan, Source)> {
         if rows.is_empty() {
             let text = "Table function 'values' requires at least 1 argument.";
@@ -507,7 +515,7 @@ impl Binder<'_> {
         };
         let mut block = Block { columns: Vec::with_capacity(columns.len()), rows: rows.len() };
         for ((name, ty), column) in columns.into_iter().zip(given) {
-            let values = column.into_iter().map(|e| self.value_of(e, &ty, exact)).collect::<Result<Vec<_>>>()?;
+            let values = column.into_iter().map(|e| self.value_of(e, &ty, written)).collect::<Result<Vec<_>>>()?;
             let array = array_of(&values, &ty)?;
             block.columns.push((name, ty, array));
         }

@@ -122,9 +122,9 @@ impl Binder<'_> {
         };
         let schema = |scan: &Rc<std::cell::RefCell<crate::plan::Scan>>| Arc::clone(scan.borrow().snapshot.schema());
         for table in 0..s.sources.len() {
-            let Some(own) = s.sources.get(table).and_then(|source| source.scan.as_ref()).map(schema) else { continue };
-            let scan = s.sources.get(table).and_then(|source| source.scan.as_ref());
-            let map = scan.and_then(|scan| map_of(&unmarked(itself(text)), &scan.borrow())).or_else(|| written.clone());
+            let Some(scan) = s.sources.get(table).and_then(|source| source.scan.as_ref()) else { continue };
+            let own = schema(scan);
+            let map = map_of(&unmarked(itself(text)), &scan.borrow()).or_else(|| written.clone());
             let all_values = map.map(|map| format!("mapValues({map})"));
             for index in TextIndex::all(&own).filter(matters) {
                 if all_values.as_ref() == Some(&index.expression)

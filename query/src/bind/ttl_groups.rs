@@ -62,7 +62,7 @@ impl Binder<'_> {
         let bad = |text: String| Err(Error::new(Code::BadTtlExpression, text));
         let mut all = Assigned { aggs: Vec::new(), values: BTreeMap::new() };
         for (ast::Ident { value: name, .. }, e) in set {
-            let Some(def) = table.stored_columns().find(|c| !c.hidden && *c.name == **name) else {
+            let Some(def) = table.declared_stored().find(|c| *c.name == **name) else {
                 return Err(Error::new(
                     Code::NoSuchColumnInTable,
                     format!("There is no physical column {name} in table"),

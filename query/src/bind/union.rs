@@ -91,7 +91,7 @@ impl Binder<'_> {
         }
         let [l, r] = sides;
         let side = |plan: Plan, exprs| Box::new(Plan::Project { input: plan.into(), exprs });
-        let totals = left.totals.map(|t| self.totals_as(t, &outputs)).transpose()?;
+        let totals = left.totals.or(right.totals).map(|t| self.totals_as(t, &outputs)).transpose()?;
         let plan = Plan::SetOperation { left: side(left.plan, l), right: side(right.plan, r), what };
         Ok(Bound { plan, columns: outputs, totals })
     }

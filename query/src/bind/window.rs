@@ -217,10 +217,7 @@ impl Binder<'_> {
             window.frame = Some(match frame.by_value() {
                 // All rows have the one value of a constant.
                 true if peers => Frame::whole(Unit::Range),
-                true => {
-                    by_value(frame, &window)?;
-                    frame
-                }
+                true => by_value(frame, &window)?,
                 false => frame,
             });
         }
@@ -277,8 +274,8 @@ fn offset(e: &Expr, end: bool, unit: Unit) -> Result<u32> {
     })
 }
 
-/// Whether the key of ORDER BY has distances.
-fn by_value(frame: Frame, window: &Window) -> Result<()> {
+/// The frame with its offsets as values of the key of ORDER BY, where that has distances.
+fn by_value(mut frame: Frame, window: &Window) -> Result<Frame> {
     if window.written != 1 {
         let text = "The RANGE OFFSET window frame requires exactly one ORDER BY column";
         return Err(bad(format!("{text}, {} given", window.written)));
@@ -287,15 +284,17 @@ fn by_value(frame: Frame, window: &Window) -> Result<()> {
         return Err(Error::unsupported("a RANGE frame with an offset over ORDER BY a constant or a tuple"));
     };
     check(&key.expr.ty)?;
-    for bound in [frame.start, frame.end] {
-        if let (Bound::Preceding(n) | Bound::Following(n), Some((_, most))) = (bound, limits(&key.expr.ty))
-            && i128::from(n) > most
-        {
+    for bound in [&mut frame.start, &mut frame.end] {
+        let (Bound::Preceding(n) | Bound::Following(n)) = bound else { continue };
+        if *key.expr.ty.base() == Type::Bool {
+            *n = (*n).min(1);
+        }
+        if limits(&key.expr.ty).is_some_and(|(_, most)| i128::from(*n) > most) {
             let text = format!("Cannot convert value '{n}': it cannot be represented as {}", key.expr.ty);
             return Err(Error::new(Code::ArgumentOutOfBound, text));
         }
     }
-    Ok(())
+    Ok(frame)
 }
 
 /// The frame that a function has, which may not be what is written.

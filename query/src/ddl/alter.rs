@@ -168,7 +168,7 @@ fn changed_columns<'t>(table: &'t TableSchema, next: &TableSchema) -> Vec<&'t Co
     let follows =
         |c: &ColumnDef, now: &ColumnDef| now.former == Some(c.id) && now.name == c.name && c.ty.is_stored_as(&now.ty);
     let is_kept = |c: &ColumnDef| next.columns.iter().any(|now| follows(c, now));
-    table.stored_columns().filter(|c| !c.hidden && differs(c) && !is_kept(c)).collect()
+    table.declared_stored().filter(|c| differs(c) && !is_kept(c)).collect()
 }
 
 /// Whether a new column in the place of the old will not do for CLEAR: it would clear the partitions that are detached, too, and
@@ -330,7 +330,7 @@ pub(super) fn altered(
     ttl::settle_groupings(env, &mut next)
         .map_err(|e| if next.ttl_text == table.ttl_text { ttl::broken(e) } else { e })?;
     change.sweep(&mut next);
-    let visible: Vec<_> = next.columns.iter().filter(|c| !c.hidden).cloned().collect();
+    let visible: Vec<_> = next.declared().cloned().collect();
     if !visible.iter().any(|c| c.is_stored()) && next.engine != Engine::View {
         return Err(Error::new(Code::BadArguments, "Cannot DROP or CLEAR all columns"));
     }
@@ -583,6 +583,7 @@ fn modify_query(env: &Arc<QueryEnv>, t: &mut TableSchema, query: &ast::Query) ->
     // The table that was made for the view keeps its columns.
     if own.inner_engine.is_none() {
         t.columns = given;
+        own.idle_elements.clear();
     }
     Ok(())
 }

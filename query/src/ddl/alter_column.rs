@@ -219,8 +219,8 @@ impl<'a> Columns<'a> {
             let is_dropped =
                 |o: &ColumnDef| gone.iter().chain(self.dropped.iter().map(|(d, _)| d)).any(|g| is_of(g, o));
             let dependent = |t: &TableSchema| {
-                let c = t.columns.iter().find(|own| !own.hidden && is_of(c, own))?;
-                let mut others = t.columns.iter().filter(|o| !o.hidden && !is_dropped(o));
+                let c = t.declared().find(|own| is_of(c, own))?;
+                let mut others = t.declared().filter(|o| !is_dropped(o));
                 let other = others.find(|o| o.default.as_deref().is_some_and(|d| reads_column(&t.columns, d, c)))?;
                 Some(Arc::clone(&other.name))
             };
@@ -458,7 +458,7 @@ fn unstore(t: &mut TableSchema, i: usize, old: &ColumnDef, next: ColumnDef) -> R
 
 /// The column that may be meant.
 fn near(t: &TableSchema, name: &str) -> String {
-    olly_types::near::column_hint(name, t.columns.iter().filter(|c| !c.hidden).map(|c| &*c.name))
+    olly_types::near::column_hint(name, t.declared().map(|c| &*c.name))
 }
 
 /// The column that MODIFY names; None where it need not exist and does not.

@@ -2,7 +2,7 @@
 
 use super::codecs::codec_of;
 use super::readers::{in_declared_key, is_among, reads_column};
-use crate::agg::combinator::state::checked;
+use crate::agg::combinator::state::{checked, holds_its_results};
 use crate::bind::{Binder, cast, visible};
 use crate::exec::QueryEnv;
 use crate::sql::display::format_expr;
@@ -176,8 +176,8 @@ pub(super) fn suspicious(env: &QueryEnv, ty: &Type) -> Result<()> {
     Ok(())
 }
 
-/// 36 for a type that parses, but that no new column may have: with an unknown zone, or an element called `null`, as the mask of
-/// NULLs is.
+/// 36 for a type that parses, but that no new column may have: with an unknown zone, an element called `null`, as the mask of
+/// NULLs is, or a function whose results are of another type.
 pub(super) fn declarable(ty: &Type) -> Result<()> {
     let fault = |part: &Type| match part {
         Type::DateTime(Some(zone)) | Type::DateTime64(_, Some(zone)) if &**zone != SERVER_ZONE => {
@@ -186,7 +186,7 @@ pub(super) fn declarable(ty: &Type) -> Result<()> {
         Type::Tuple(elements) if elements.iter().any(|(name, _)| name.as_deref() == Some("null")) => {
             Some(Error::new(Code::BadArguments, "Tuple element name 'null' is reserved"))
         }
-        _ => None,
+        _ => holds_its_results(part).err(),
     };
     part_of(ty, &|part| fault(part).is_some()).and_then(fault).map_or(Ok(()), Err)
 }

@@ -388,7 +388,7 @@ fn merge_tree(
     schema.sort_key = key_columns(env, order, "Sorting key", nullable, columns)?;
     let mut sorted = std::collections::BTreeSet::new();
     schema.sort_key.retain(|id| sorted.insert(*id));
-    schema.descending = c.storage.descending.iter().filter_map(|i| schema.sort_key.get(*i).copied()).collect();
+    schema.descending = c.storage.descending.places.iter().filter_map(|i| schema.sort_key.get(*i).copied()).collect();
     schema.routing.clone_from(&schema.sort_key);
     if let Some(e) = &c.storage.partition_by {
         schema.partition_key = key_columns(env, e, "Partition key", nullable, columns)?;

@@ -18,6 +18,7 @@ use crate::sql::display::{
 use crate::sql::rewrite::qualify;
 use crate::sql::{ParseOptions, parse_statement};
 use olly_types::catalog::CatalogCommand;
+use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, Engine, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result, TableId, Type, Value};
 use std::rc::Rc;
@@ -334,6 +335,15 @@ fn source(env: &Arc<QueryEnv>, d: &ast::CreateDictionary, database: &str) -> Res
     let mut query = crate::bind::view_query(&query)?;
     qualify(&mut query, database, &|name| env.shared.catalog.table(database, name).is_some());
     Ok(format_query(&query, false))
+}
+
+/// A dictionary with the query that it has in another database, where its source names none. None: the table stays as it is.
+pub(super) fn moved_to(env: &Arc<QueryEnv>, t: &TableSchema, database: &str) -> Result<Option<TableSchema>> {
+    let Some(view) = t.view.as_deref().filter(|_| t.engine == Engine::Dictionary && *t.database != *database) else {
+        return Ok(None);
+    };
+    let query = tried(source(env, &as_written(t)?, database))?.filter(|query| *query != view.query);
+    Ok(query.map(|query| TableSchema { view: Some(Box::new(ViewDef { query, ..view.clone() })), ..t.clone() }))
 }
 
 fn statement(d: ast::CreateDictionary) -> ast::Statement {

@@ -2,10 +2,11 @@
 //!
 //! Invariant: each step goes by the TTL that the table has when it reads the rows, and is complete without the next.
 
+use super::alter_column::to_clear;
 use super::changes::Changes;
 use super::keys::is_drawn_anew;
 use super::mutate::{Meant, all_meant, changeable, rewrite_settled, settled, snapshot_of_step};
-use super::older_rows::{is_young, is_young_time};
+use super::older_rows::is_young_time;
 use super::optimize::{fold, stays};
 use super::readers::is_among;
 use super::ttl::{self, Occasion};
@@ -64,7 +65,7 @@ pub(super) fn expire(env: &Arc<QueryEnv>, table: &TableSchema, meant: &Meant, oc
     Ok(())
 }
 
-/// Behind an ALTER that has updated a column which a TTL reads, as in ClickHouse: what a TTL merge would do later is done at once.
+/// Behind an ALTER that has updated or cleared a column which a TTL reads, as in ClickHouse: what a TTL merge would do later is done at once.
 /// The statement has succeeded, whatever becomes of this.
 pub(super) fn behind_updates(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&AlterCommand]) {
     let Ok(table) = &changeable(env, table) else { return };
@@ -75,10 +76,18 @@ pub(super) fn behind_updates(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, comm
     }
     let read: Vec<String> = ttl::all(table).into_iter().flat_map(ttl::names).collect();
     let behind = |command: &&AlterCommand| {
-        let AlterCommand::Update { assignments, partition, .. } = command else { return Ok(()) };
-        let assigned = || assignments.iter().filter_map(|(name, _)| table.column_named(&name.value));
-        let made = made_of(table, assigned().map(|c| c.id));
-        if !assigned().chain(made).any(|c| is_among(&table.columns, &read, c)) {
+        let (assigned, partition): (Vec<ColumnId>, _) = match command {
+            AlterCommand::Update { assignments, partition, .. } => (
+                assignments.iter().filter_map(|(name, _)| Some(table.column_named(&name.value)?.id)).collect(),
+                partition,
+            ),
+            AlterCommand::ClearColumn { column, partition, .. } => {
+                (to_clear(table, true, &column.value)?.iter().map(|(_, c)| c.id).collect(), partition)
+            }
+            _ => return Ok(()),
+        };
+        let made = made_of(table, assigned.iter().copied());
+        if !assigned.iter().filter_map(|id| table.column(*id)).chain(made).any(|c| is_among(&table.columns, &read, c)) {
             return Ok(());
         }
         all_meant(env, table, partition)?.iter().try_for_each(|meant| expire(env, table, meant, Occasion::Merge))
@@ -195,8 +204,8 @@ impl Expiry<'_> {
                 c.ttl.is_some() && !c.default.as_deref().is_some_and(|text| is_drawn_anew(self.env, text))
             }
             // What a TTL reads is stored, or a later default would move it.
-            _ => c.ttl.is_some() || is_young_time(table, c) || is_young(table, c) && is_among(&table.columns, &read, c),
+            _ => c.ttl.is_some() || is_young_time(table, c) || table.is_young(c) && is_among(&table.columns, &read, c),
         };
-        table.stored_columns().filter(|c| !c.hidden).filter(is_meant).map(|c| c.id).collect()
+        table.declared_stored().filter(is_meant).map(|c| c.id).collect()
     }
 }

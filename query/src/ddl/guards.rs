@@ -63,7 +63,7 @@ pub(super) fn mutation(table: &TableSchema, command: &AlterCommand) -> Result<()
     match command {
         AlterCommand::Delete { .. } | AlterCommand::Update { .. } => {}
         AlterCommand::ClearColumn { column, .. } => {
-            let cleared = table.columns.iter().filter(|c| !c.hidden && is_within(&c.name, &column.value));
+            let cleared = table.declared().filter(|c| is_within(&c.name, &column.value));
             return indexed_columns(table, table, &cleared.collect::<Vec<_>>());
         }
         _ => return Ok(()),

@@ -23,11 +23,11 @@ pub fn kill(env: &Arc<QueryEnv>, k: &Kill) -> Result<Outcome> {
     }
     let tenant = env.session.tenant.tenant;
     let running: Vec<_> =
-        env.shared.processes.list(tenant).into_iter().filter(|p| p.query_id != env.context.query_id).collect();
+        env.shared.processes.list(tenant).into_iter().filter(|p| p.record.query_id != env.context.query_id).collect();
     let meant = meant(env, &k.filter, &running)?;
     let own_only = readonly(env, "KILL query").is_err();
     let (mut rows, mut denied) = (Vec::new(), false);
-    for p in meant {
+    for ProcessInfo { record: p, .. } in meant {
         if own_only && p.user != env.session.tenant.user {
             denied = true;
             continue;
@@ -70,11 +70,12 @@ fn meant<'p>(env: &Arc<QueryEnv>, filter: &Expr, running: &'p [ProcessInfo]) -> 
     .collect();
     let Ok(condition) = Binder::new(env, None).standalone(filter, &columns) else {
         let ids = texts(env, "query_id", "processes", filter)?;
-        return Ok(running.iter().filter(|p| ids.iter().flatten().any(|id| **id == *p.query_id)).collect());
+        return Ok(running.iter().filter(|p| ids.iter().flatten().any(|id| **id == *p.record.query_id)).collect());
     };
     let uptime = env.shared.clock.uptime();
     let mut found = Vec::new();
-    for p in running {
+    for process in running {
+        let p = &process.record;
         let values = [
             Value::bytes(p.query_id.as_bytes()),
             Value::bytes(p.user.as_bytes()),
@@ -82,7 +83,7 @@ fn meant<'p>(env: &Arc<QueryEnv>, filter: &Expr, running: &'p [ProcessInfo]) -> 
             Value::bytes(p.database.as_bytes()),
             Value::bytes(p.query_id.as_bytes()),
             Value::bytes(p.user.as_bytes()),
-            Value::Float((uptime - p.uptime) as f64 / 1e9),
+            Value::Float((uptime - process.uptime) as f64 / 1e9),
         ];
         let mut arrays = Vec::new();
         for (v, (_, t)) in values.iter().zip(&columns) {
@@ -93,7 +94,7 @@ fn meant<'p>(env: &Arc<QueryEnv>, filter: &Expr, running: &'p [ProcessInfo]) -> 
             Column::Lambda(_) => return Err(Error::new(Code::IllegalTypeOfArgument, "the condition is a lambda")),
         };
         if crate::agg::combinator::truth(&answer)?.value(0) {
-            found.push(p);
+            found.push(process);
         }
     }
     Ok(found)
@@ -102,7 +103,7 @@ fn meant<'p>(env: &Arc<QueryEnv>, filter: &Expr, running: &'p [ProcessInfo]) -> 
 /// Whether none of the queries that were killed runs any more; their ids are in the second column.
 fn ended(env: &QueryEnv, killed: &[Vec<String>]) -> bool {
     let running = env.shared.processes.list(env.session.tenant.tenant);
-    !running.iter().any(|p| killed.iter().filter_map(|row| row.get(1)).any(|id| **id == *p.query_id))
+    !running.iter().any(|p| killed.iter().filter_map(|row| row.get(1)).any(|id| **id == *p.record.query_id))
 }
 
 /// Columns of texts of those rows of a table of `system` that meet a condition.

@@ -5,7 +5,7 @@
 
 use super::changes::places;
 use super::mutate::{Meant, is_told_by_equals, rewrite, wait};
-use super::older_rows::{is_computed, is_young};
+use super::older_rows::is_computed;
 use crate::bind::changed::AsRead;
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, run};
@@ -29,7 +29,7 @@ pub(super) struct Mixed(BTreeMap<String, HashSet<ColumnId>>);
 
 impl Mixed {
     pub fn of(env: &Arc<QueryEnv>, table: &TableSchema, meant: &Meant) -> Result<Mixed> {
-        let young = table.stored_columns().filter(|c| !c.hidden && is_young(table, c));
+        let young = table.declared_stored().filter(|c| table.is_young(c));
         let (ids, mut mixed): (Vec<ColumnId>, _) = (young.map(|c| c.id).collect(), Mixed::default());
         let (rows, bytes) = env.shared.snapshots.totals(env.session.tenant.tenant, table.id).unwrap_or_default();
         if ids.is_empty() || !(2..=MOST_ROWS).contains(&rows) || bytes > MOST_BYTES {

@@ -77,7 +77,7 @@ pub use show::default_text;
 pub(crate) use subcolumns::subcolumns;
 pub(crate) use temporary::is_of_session;
 pub use text::{create_database_text, create_table_text, engine_full, key_list};
-pub(crate) use ttl::{fallible_terms as fallible_terms_of_ttl, time_of_all_rows};
+pub(crate) use ttl::{fallible_terms as fallible_terms_of_ttl, terms as terms_of_ttl, time_of_all_rows};
 pub use ttl_merges::ttl_merges;
 pub use turns::Turns;
 
@@ -212,7 +212,7 @@ fn note_created(used: &UsedNames, command: &CatalogCommand) {
         }
         CatalogCommand::CreateTable { table, .. } => {
             used.note(Used::TableEngine, table.engine.name());
-            table.columns.iter().filter(|c| !c.hidden).for_each(|c| used.note(Used::Type, &c.ty.to_string()));
+            table.declared().for_each(|c| used.note(Used::Type, &c.ty.to_string()));
         }
         CatalogCommand::Together(commands) => commands.iter().for_each(|one| note_created(used, one)),
         _ => {}

@@ -8,13 +8,13 @@ use super::alter_column::to_clear;
 use super::changes::Changes;
 use super::columns::refuse;
 use super::expire::expire;
-use super::older_rows::{is_computed, is_young, store_as_read, store_older};
+use super::older_rows::{is_computed, store_as_read, store_older};
 use super::readers::{identifies_rows, in_declared_key};
 use super::tenants::for_each_tenant;
 use super::ttl::{self, Occasion};
 use super::which::{of_values, partition_of, which};
 use crate::bind::Binder;
-use crate::bind::changed::{Partition, Placed, successor};
+use crate::bind::changed::{Partition, Placed, Readers, successor};
 use crate::bind::table::find_table;
 use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, with_binder};
@@ -242,7 +242,7 @@ impl<'a> Step<'a> {
             Action::Materialize(column) => for_each_tenant(env, table, |env| materialize(env, table, meant, column)),
             Action::Clear(ids) => for_each_tenant(env, table, |env| clear(env, table, meant, ids)),
             Action::Expire => for_each_tenant(env, table, |env| expire(env, table, meant, Occasion::Materialize)),
-            Action::StoreAll => store_older(env, table, meant, is_young),
+            Action::StoreAll => store_older(env, table, meant, TableSchema::is_young),
             Action::Nothing => Ok(()),
         }
     }
@@ -375,7 +375,7 @@ pub(super) fn updates<'a>(
     let mut out: Vec<(ColumnId, &ast::Expr)> = Vec::with_capacity(updates.len());
     for (name, e) in updates {
         let name = &name.value;
-        let Some(column) = table.columns.iter().find(|c| !c.hidden && c.is_stored() && *c.name == **name) else {
+        let Some(column) = table.declared_stored().find(|c| *c.name == **name) else {
             let text = format!("There is no column `{name}` in table.");
             return Err(Error::new(Code::NoSuchColumnInTable, text));
         };
@@ -409,7 +409,7 @@ pub(crate) fn wait<T>(env: &QueryEnv, call: impl Future<Output = Result<T>>) -> 
 
 /// The column that MATERIALIZE COLUMN names.
 fn to_materialize<'t>(table: &'t TableSchema, name: &str) -> Result<&'t ColumnDef> {
-    let Some(column) = table.columns.iter().find(|c| !c.hidden && *c.name == *name) else {
+    let Some(column) = table.declared().find(|c| *c.name == *name) else {
         return Err(Error::new(Code::NoSuchColumnInTable, format!("There is no column {name} in table.")));
     };
     if in_declared_key(table, column) {
@@ -445,7 +445,7 @@ fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, col
         let differs = if in_all { "1".to_string() } else { format!("CAST({text}, {ty}) IS DISTINCT FROM {own}") };
         let filter = expression_of(&differs)?;
         let value = expression_of(text)?;
-        b.changed(now, &meant.values, &filter, &[(column.id, &value)]).map(Some)
+        b.changed_with(now, &meant.values, &filter, &[(column.id, &value)], Readers::Stay).map(Some)
     })
 }
 

@@ -40,22 +40,16 @@ pub(super) fn store_older(
     for_each_tenant(&Arc::new(env.as_of_server()?), table, |env| store_as_read(env, table, meant, wanted))
 }
 
-/// Whether rows may be older than a column, of whatever type it was.
-pub(super) fn is_young(table: &TableSchema, column: &ColumnDef) -> bool {
-    table.lineage(column).last().is_some_and(|first| first.since.is_some())
-}
-
-/// Whether such rows are read with its expression, or NULL of a former type with one.
+/// Whether rows that are older than a column are read with its expression, or NULL of a former type with one.
 pub(super) fn is_computed(table: &TableSchema, column: &ColumnDef) -> bool {
-    column.default.is_some() && is_young(table, column) || in_place_of_null(table, column).next().is_some()
+    column.default.is_some() && table.is_young(column) || in_place_of_null(table, column).next().is_some()
 }
 
 /// Whether such rows compute it of a column that has a TTL: unless they store it, it goes with that one's values. In ClickHouse the
 /// merge that takes these stores it.
 pub(super) fn would_expire(table: &TableSchema, column: &ColumnDef) -> bool {
     let Some(text) = column.default.as_deref().filter(|_| !column.hidden && column.is_stored()) else { return false };
-    is_young(table, column)
-        && inputs(table, vec![text]).iter().any(|input| input.ttl.is_some() && input.id != column.id)
+    table.is_young(column) && inputs(table, vec![text]).iter().any(|input| input.ttl.is_some() && input.id != column.id)
 }
 
 /// The column in each type without NULL that it got for one with it, and the default that NULL became.
@@ -77,9 +71,8 @@ pub(super) fn store_as_read(
     meant: &Meant,
     wanted: impl Fn(&TableSchema, &ColumnDef) -> bool,
 ) -> Result<()> {
-    let ids = |t: &TableSchema| -> Vec<ColumnId> {
-        t.stored_columns().filter(|c| !c.hidden && wanted(t, c)).map(|c| c.id).collect()
-    };
+    let ids =
+        |t: &TableSchema| -> Vec<ColumnId> { t.declared_stored().filter(|c| wanted(t, c)).map(|c| c.id).collect() };
     if ids(table).is_empty() {
         return Ok(());
     }

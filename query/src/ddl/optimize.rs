@@ -171,7 +171,7 @@ fn same_by(env: &Arc<QueryEnv>, table: &TableSchema, by: Option<&[ast::Expr]>) -
 
 /// Columns by which rows are told to be the same.
 fn compared(env: &Arc<QueryEnv>, table: &TableSchema, by: &[ast::Expr]) -> Result<Vec<ColumnId>> {
-    let shown = || table.columns.iter().filter(|c| !c.hidden && c.is_stored());
+    let shown = || table.declared_stored();
     if by.is_empty() {
         return Ok(shown().map(|c| c.id).collect());
     }

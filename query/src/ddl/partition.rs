@@ -294,14 +294,14 @@ fn source(env: &Arc<QueryEnv>, name: &ast::TableName, into: &TableSchema) -> Res
 }
 
 fn same_structure(from: &TableSchema, into: &TableSchema) -> Result<()> {
-    let count = |t: &TableSchema| t.stored_columns().filter(|c| !c.hidden).count();
+    let count = |t: &TableSchema| t.declared_stored().count();
     // Zones and the names of types change no value. But a key that was computed in one zone would be wrong in another.
     let fits = |given: &Type, own: &ColumnDef| {
         *given == own.ty
             || !identifies_rows(into, own) && given.without_names().equals_but_for_zones(&own.ty.without_names())
     };
-    let is_given = |own: &ColumnDef| from.stored_columns().any(|c| !c.hidden && c.name == own.name && fits(&c.ty, own));
-    if count(from) != count(into) || !into.stored_columns().filter(|c| !c.hidden).all(is_given) {
+    let is_given = |own: &ColumnDef| from.declared_stored().any(|c| c.name == own.name && fits(&c.ty, own));
+    if count(from) != count(into) || !into.declared_stored().all(is_given) {
         return Err(Error::new(Code::IncompatibleColumns, "Tables have different structure."));
     }
     // By places in the key: the tables number their columns differently.

@@ -167,7 +167,7 @@ pub(super) fn check(env: &Arc<QueryEnv>, t: &TableSchema) -> Result<()> {
 
 fn bind(env: &Arc<QueryEnv>, t: &TableSchema, p: &ProjectionDef) -> Result<Plan> {
     let mut columns = Vec::new();
-    for c in t.columns.iter().filter(|c| !c.hidden) {
+    for c in t.declared() {
         let mut name = String::new();
         crate::sql::display::quote_ident(&mut name, &c.name);
         columns.push(format!("{name} {}", c.ty));

@@ -2,7 +2,7 @@
 
 use super::columns::refuse;
 use super::turns::{self, Subject};
-use super::{propose, replica};
+use super::{dictionary, propose, replica};
 use crate::engine::execute::Outcome;
 use crate::exec::QueryEnv;
 use crate::sql::ast::{ObjectKind, RenameStatement, TableName};
@@ -23,6 +23,9 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
             let mut following = Vec::new();
             let (tables, owners) = (env.shared.catalog.tables(&from), replica::owners(env, |_| true));
             super::dependents::none_of_each(env, &tables)?;
+            for table in &tables {
+                following.extend(dictionary::moved_to(env, table, &to)?.map(|next| replica::alter(table, next)));
+            }
             for table in
                 tables.into_iter().chain(env.shared.catalog.detached(&from)).filter(|t| owners.contains(&t.table_ref()))
             {
@@ -72,6 +75,15 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
         moved.extend([(from.clone(), other), (to.clone(), present)]);
         moves.push((from, to));
     }
+    let mut following = Vec::new();
+    for (name, table) in &mut moved {
+        if let Some(table) = table
+            && let Some(next) = dictionary::moved_to(env, table, &name.database)?
+        {
+            following.push(replica::alter(table, next.clone()));
+            *table = Arc::new(next);
+        }
+    }
     // Replicas follow the first of them to its new name, and so lead to nothing that takes its old one.
     let under = |t: &TableRef| {
         let table = moved.get(t).cloned().unwrap_or_else(|| env.shared.catalog.table(&t.database, &t.name));
@@ -83,7 +95,6 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
         }
     }
     if !moves.is_empty() {
-        let mut following = Vec::new();
         for first in moves.iter().map(|(from, _)| from).collect::<BTreeSet<_>>() {
             let Some(table) = env.shared.catalog.table(&first.database, &first.name) else { continue };
             let last = moves.iter().fold(first, |name, (from, to)| if name == from { to } else { name });

@@ -72,9 +72,7 @@ pub(super) fn joined(env: &QueryEnv, schema: TableSchema) -> Result<TableSchema>
         }
     }
     let Some(owner) = owner else { return Ok(schema) };
-    let columns = |t: &TableSchema| -> Vec<_> {
-        t.columns.iter().filter(|c| !c.hidden).map(|c| (Arc::clone(&c.name), c.ty.clone())).collect()
-    };
+    let columns = |t: &TableSchema| -> Vec<_> { t.declared().map(|c| (Arc::clone(&c.name), c.ty.clone())).collect() };
     if columns(&owner) != columns(&schema) {
         let text = format!("Table columns structure in ZooKeeper is different from local table structure ({path})");
         return Err(Error::new(Code::IncompatibleColumns, text));
@@ -84,7 +82,7 @@ pub(super) fn joined(env: &QueryEnv, schema: TableSchema) -> Result<TableSchema>
     let marks = |t: &TableSchema| {
         t.fold.as_ref().map(|f| (f.version.clone(), f.sign.clone(), f.deleted.clone(), f.measures.clone()))
     };
-    let expiring = |t: &TableSchema| t.columns.iter().filter(|c| !c.hidden).map(|c| c.ttl.clone()).collect::<Vec<_>>();
+    let expiring = |t: &TableSchema| t.declared().map(|c| c.ttl.clone()).collect::<Vec<_>>();
     let keeps_alike =
         marks(&owner) == marks(&schema) && owner.ttl_text == schema.ttl_text && expiring(&owner) == expiring(&schema);
     if owner.engine != schema.engine || !keeps_alike || !keys.iter().all(|(a, b)| super::function::is_same_key(a, b)) {
@@ -109,7 +107,8 @@ fn standing_for(owner: &TableSchema, own: &TableSchema) -> TableSchema {
     }
 }
 
-fn alter(present: &TableSchema, next: TableSchema) -> CatalogCommand {
+/// The command that gives a table its next definition.
+pub(super) fn alter(present: &TableSchema, next: TableSchema) -> CatalogCommand {
     let next = TableSchema { version: SchemaVersion(present.version.0 + 1), ..next };
     CatalogCommand::AlterTable { table: Box::new(next) }
 }

@@ -57,7 +57,7 @@ pub fn describe(env: &Arc<QueryEnv>, d: &ast::Describe) -> Result<Outcome> {
                     "Cannot infer table schema for the parameterized view when no query parameters are provided.";
                 return Err(Error::new(Code::UnsupportedMethod, text));
             }
-            described(env, names, t.columns.iter().filter(|c| !c.hidden).map(description).collect())
+            described(env, names, t.declared().map(description).collect())
         }
         ast::TableExprKind::Subquery(q) => {
             let bound = with_binder(env, |b| b.idle(q))?;

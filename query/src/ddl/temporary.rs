@@ -176,7 +176,7 @@ fn carried(table: &TableSchema, next: &TableSchema, c: &ColumnDef) -> Option<Str
 
 /// A Memory table with the marks that tell the rows from before a column as MATERIALIZED columns, which a query can name.
 fn with_marks(table: &TableSchema) -> TableSchema {
-    let is_shown = |mark: &ColumnDef| table.columns.iter().any(|c| !c.hidden && c.since == Some(mark.id));
+    let is_shown = |mark: &ColumnDef| table.declared().any(|c| c.since == Some(mark.id));
     let mut shown = table.clone();
     for mark in shown.columns.iter_mut().filter(|c| table.engine == Engine::Memory && is_shown(c)) {
         mark.hidden = false;
@@ -206,8 +206,7 @@ fn remake(
     kept: &str,
 ) -> Result<()> {
     let shown = with_marks(next);
-    let given =
-        shown.stored_columns().filter(|c| !c.hidden).filter_map(|c| Some((ast::Ident::new(&*c.name), value(c)?)));
+    let given = shown.declared_stored().filter_map(|c| Some((ast::Ident::new(&*c.name), value(c)?)));
     let (columns, values): (Vec<_>, Vec<_>) = given.unzip();
     let query = format!("{with}SELECT {} FROM {} WHERE {kept}", values.join(", "), quoted(&next.name));
     let query = (!columns.is_empty()).then(|| crate::bind::view_query(&query)).transpose()?;

@@ -5,7 +5,9 @@
 use super::create::key_text;
 use super::projection::projection_text;
 use crate::engine::Settings;
-use crate::sql::display::{format_bare, format_expr, format_statement, quote_ident, write_ident, write_string};
+use crate::sql::display::{
+    format_bare, format_elements, format_expr, format_statement, quote_ident, write_ident, write_string,
+};
 use crate::sql::{MAX_STORED_SIZE, ParseOptions, ast, expression_of, parse_statement};
 use olly_types::catalog::Database;
 use olly_types::port::CatalogView;
@@ -66,10 +68,10 @@ fn create_table_line(t: &TableSchema, inner: Option<&TableSchema>) -> String {
         out.push_str(" TO ");
         name(&mut out, target);
     }
-    if t.columns.iter().any(|c| !c.hidden) {
-        out.push_str(" (");
-        elements(&mut out, &t.columns, inner.unwrap_or(t));
-        out.push(')');
+    let mut listed = elements(&t.columns, inner.unwrap_or(t));
+    listed.extend(view.map(|v| v.idle_elements.clone()).filter(|idle| !idle.is_empty()));
+    if !listed.is_empty() {
+        out.push_str(&format!(" ({})", listed.join(", ")));
     }
     let function = t.view.as_deref().filter(|_| t.engine.is_function());
     match view {
@@ -96,9 +98,7 @@ fn create_table_line(t: &TableSchema, inner: Option<&TableSchema>) -> String {
 
 /// The tree of the statement that would make a table of the same columns, engine and clauses; of a view or a dictionary its columns alone.
 pub fn create_statement(t: &TableSchema) -> Result<ast::CreateTable> {
-    let mut text = String::from("CREATE TABLE t (");
-    elements(&mut text, &t.columns, t);
-    text.push(')');
+    let mut text = format!("CREATE TABLE t ({})", elements(&t.columns, t).join(", "));
     if !matches!(t.engine, Engine::View | Engine::MaterializedView | Engine::Dictionary) && !t.engine.is_function() {
         text.push_str(&format!(" ENGINE = {}", engine_full(t)));
     }
@@ -148,7 +148,7 @@ fn enclosed(text: &str) -> String {
 }
 
 /// Columns, and a table's indexes, constraints and projections.
-fn elements(out: &mut String, columns: &[ColumnDef], t: &TableSchema) {
+fn elements(columns: &[ColumnDef], t: &TableSchema) -> Vec<String> {
     let columns = columns.iter().filter(|c| !c.hidden).map(column);
     let indexes = t.indexes.iter().map(|i| {
         let mut text = String::from("INDEX ");
@@ -171,7 +171,14 @@ fn elements(out: &mut String, columns: &[ColumnDef], t: &TableSchema) {
         let settings = as_written(&p.settings, &p.written_settings).join(", ");
         if settings.is_empty() { text } else { format!("{text} WITH SETTINGS ({settings})") }
     });
-    out.push_str(&columns.chain(indexes).chain(constraints).chain(projections).collect::<Vec<_>>().join(", "));
+    columns.chain(indexes).chain(constraints).chain(projections).collect()
+}
+
+/// [`ViewDef::idle_elements`]: these columns, and all that is `listed` but its own.
+pub(super) fn idle_elements(columns: &[ColumnDef], listed: &ast::TableElements) -> Result<String> {
+    let others = format_elements(&ast::TableElements { columns: Vec::new(), ..listed.clone() });
+    let all = columns.iter().map(column).chain((!others.is_empty()).then_some(others));
+    kept(all.collect::<Vec<_>>().join(", "))
 }
 
 fn column(c: &ColumnDef) -> String {

@@ -243,16 +243,25 @@ pub(super) fn never_null(env: &Arc<QueryEnv>, t: &TableSchema) -> Result<()> {
     Ok(())
 }
 
-/// The times and conditions of a table's TTLs that may fail for a row: stored, it would keep its partition from expiring.
-/// Most read times alone, and are not worth binding for each INSERT.
-pub(crate) fn fallible_terms(t: &TableSchema) -> Result<Vec<ast::Expr>> {
+/// The times and conditions of some TTLs.
+fn terms_of<'t>(texts: impl IntoIterator<Item = &'t str>) -> Result<Vec<ast::Expr>> {
     let mut written = Vec::new();
-    for text in all(t) {
+    for text in texts {
         written.extend(elements(text)?.into_iter().flat_map(|e| [Some(e.expr), e.filter]).flatten());
     }
-    let is_time = |name: &String| t.column_named(name).is_some_and(|c| c.ty.is_temporal());
-    written.retain(|e| !columns_read(e).iter().all(is_time));
     Ok(written)
+}
+
+/// Those of all TTLs of a table.
+pub(crate) fn terms(t: &TableSchema) -> Result<Vec<ast::Expr>> {
+    terms_of(all(t))
+}
+
+/// Those of them that may fail for a row: stored, it would keep its partition from expiring.
+/// Most tables have one element, by which the store drops parts. That cannot fail, and is not parsed for each INSERT and request.
+pub(crate) fn fallible_terms(t: &TableSchema) -> Result<Vec<ast::Expr>> {
+    let is_plain = |text: &str| t.ttl.is_some() && text == t.ttl_text && !text.contains(',');
+    terms_of(all(t).into_iter().filter(|text| !is_plain(text)))
 }
 
 /// Whether all that the TTLs of a table name is there for who asks.

@@ -12,7 +12,7 @@ use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use crate::sql::display::{format_query, write_ident};
-use crate::sql::rewrite::{first_table, map_set_operators, qualify, qualify_but};
+use crate::sql::rewrite::{map_set_operators, qualify, qualify_but, way_to_first_table};
 use crate::sql::{ParseOptions, ast, parse_statement};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema, ViewDef};
@@ -78,13 +78,17 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     schema.columns = given.clone();
     let parameterized = given.is_empty() && !parameters_of(&view.query).is_empty();
     let early = given.is_empty() && !parameterized;
-    if let Some(e) = v.elements.as_ref().filter(|_| !parameterized) {
+    if let Some(e) = &v.elements {
         schema.columns = columns::declared(env, &e.columns)?;
     }
     if v.materialized {
         columns::check(&schema.columns)?;
-    } else if !parameterized {
+    } else if !parameterized || listed {
         columns::check_names(&schema.columns)?;
+    }
+    if let Some(e) = v.elements.as_ref().filter(|_| !v.materialized || v.to.is_some()) {
+        let columns = if parameterized { std::mem::take(&mut schema.columns) } else { Vec::new() };
+        view.idle_elements = text::idle_elements(&columns, e)?;
     }
     replaceable(env, present.as_deref())?;
     let (replaced, mut steps) = (present.as_ref().map(|t| t.table_ref()), Vec::new());
@@ -192,6 +196,12 @@ fn name_columns(query: &mut ast::Query, names: &[ast::Ident]) -> Result<()> {
     Ok(())
 }
 
+/// Whether a new query reads its first table in a way that is for parts, and not for the block that a materialized view gets.
+fn reads_as_of_parts(select: &ast::Select) -> bool {
+    let from = select.from.as_ref().filter(|from| !from.is_stored);
+    from.is_some_and(|from| select.prewhere.is_some() || from.first.is_final || from.first.sample.is_some())
+}
+
 /// What a view's query says: its text, the table that it follows, and the columns that it gives. The query is made to mean
 /// the same to every reader: tables get their databases, set operators their modes.
 /// One that has its columns `listed` may come before what it reads, as in a dump of definitions; then it gives none.
@@ -223,13 +233,15 @@ pub(super) fn view_of(
     }
     let mut source = None;
     if materialized {
-        let first = first_table(query).and_then(|t| Some((t.database.as_ref()?, &t.name)));
+        let mut needs_parts = false;
+        let first = way_to_first_table(query, &mut |select| needs_parts |= reads_as_of_parts(select));
+        let first = first.and_then(|t| Some((t.database.as_ref()?, &t.name)));
         let (database, name) = first.ok_or_else(|| Error::unsupported("a materialized view that follows no table"))?;
+        if needs_parts {
+            let text = "MATERIALIZED VIEW cannot have PREWHERE, SAMPLE or FINAL";
+            return Err(Error::new(Code::NotSupportedInMaterializedView, text));
+        }
         source = Some(TableRef { database: database.value.as_str().into(), name: name.value.as_str().into() });
-    }
-    let is_final = |select: &ast::Select| select.from.as_ref().is_some_and(|from| from.first.is_final);
-    if materialized && matches!(&*query, ast::Query::Select(select) if is_final(select)) {
-        return Err(Error::new(Code::NotSupportedInMaterializedView, "MATERIALIZED VIEW cannot have FINAL"));
     }
     // With `env` in any case: it keeps the snapshots that binding takes, and POPULATE reads them.
     let mut bound = match with_binder(env, |b| b.described_as_view(query)) {

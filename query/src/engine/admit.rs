@@ -166,19 +166,10 @@ fn enter(
     uptime: i64,
 ) -> Result<QueryGuard> {
     let info = ProcessInfo {
-        query_id: Arc::clone(&record.query_id),
-        tenant: record.tenant,
-        user: Arc::clone(&record.user),
-        query: Arc::clone(&record.query),
-        database: Arc::clone(&record.database),
-        kind: record.kind,
+        record: record.clone(),
         effect: Effect::of_kind(kind),
         about_queries: super::process::is_about_queries(kind),
-        client: record.client.clone(),
-        settings: record.settings.clone(),
-        started: record.started,
         uptime,
-        counters: Arc::clone(&record.counters),
         cancel: context.cancel.clone(),
         memory: Arc::clone(&context.memory),
     };

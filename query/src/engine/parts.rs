@@ -69,7 +69,7 @@ pub fn default_codec(table: &TableSchema) -> String {
 pub fn time_column(table: &TableSchema) -> Option<&ColumnDef> {
     let is_read = |c: &&ColumnDef| crate::ddl::key_reads(table, &table.partition_key, c);
     let of_type = |wanted: fn(&Type) -> bool| -> Vec<&ColumnDef> {
-        table.stored_columns().filter(|c| !c.hidden && wanted(&c.ty)).filter(is_read).collect()
+        table.declared_stored().filter(|c| wanted(&c.ty)).filter(is_read).collect()
     };
     let mut found = of_type(|ty| *ty == Type::Date);
     if found.is_empty() {

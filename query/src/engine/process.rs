@@ -4,7 +4,7 @@ use crate::expr::{CancelToken, LOOK};
 use crate::sql::Effect;
 use crate::sql::ast::{Show, StatementKind, TableName};
 use olly_types::budget::Budget;
-use olly_types::{Code, Error, Result, TenantId, UnixNanos, limits};
+use olly_types::{Code, Error, Result, TenantId, limits};
 use parking_lot::Mutex;
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
@@ -120,49 +120,21 @@ impl QueryCounters {
 /// A running query, as `system.processes` shows it.
 #[derive(Clone, Debug)]
 pub struct ProcessInfo {
-    pub query_id: Arc<str>,
-    pub tenant: TenantId,
-    pub user: Arc<str>,
-    pub query: Arc<str>,
-    pub database: Arc<str>,
-    /// `Select`, `Insert`, `Create`, …
-    pub kind: &'static str,
+    /// What the log would have of it if it ended now, and had taken no time.
+    pub record: super::QueryRecord,
     pub effect: Effect,
     /// It shows or ends running queries.
     pub about_queries: bool,
-    pub client: super::ClientInfo,
-    /// Settings that differ from their defaults.
-    pub settings: Vec<(String, String)>,
-    pub started: UnixNanos,
     /// The clock's uptime when it began, in nanoseconds.
     pub uptime: i64,
-    pub counters: Arc<QueryCounters>,
     pub cancel: CancelToken,
     /// Memory of this query alone.
     pub memory: Arc<Budget>,
 }
 
 impl ProcessInfo {
-    /// What the log would have of it if it ended now, and had taken no time.
-    pub fn into_record(self) -> super::QueryRecord {
-        let ProcessInfo { query_id, tenant, user, database, query, kind, started, counters, client, settings, .. } =
-            self;
-        super::QueryRecord {
-            query_id,
-            tenant,
-            user,
-            database,
-            query,
-            kind,
-            started,
-            duration_ns: 0,
-            counters,
-            peak_memory: 0,
-            client,
-            settings,
-            error: None,
-            began: true,
-        }
+    fn is(&self, tenant: TenantId, query_id: &str) -> bool {
+        self.record.tenant == tenant && *self.record.query_id == *query_id
     }
 }
 
@@ -192,26 +164,26 @@ pub(super) fn is_about_queries(statement: &StatementKind) -> bool {
 impl ProcessList {
     /// Enters a query; it leaves when the guard is dropped. Errors: 202 when too many run, 216 for an id in use.
     pub fn enter(self: &Arc<Self>, info: ProcessInfo) -> Result<QueryGuard> {
+        let super::QueryRecord { tenant, user, query_id, settings, .. } = &info.record;
         let mut running = self.running.lock();
-        let own = || running.values().filter(|p| p.tenant == info.tenant);
+        let own = || running.values().filter(|p| p.record.tenant == *tenant);
         let has_place = limits::has_place(limits::RUNNING_QUERIES, running.len(), || own().count())
             || info.about_queries && own().filter(|p| p.about_queries).count() < SPARE_PLACES;
         if !has_place {
             let text = format!("Too many simultaneous queries. Maximum: {}", limits::RUNNING_QUERIES);
             return Err(Error::retry(Code::TooManySimultaneousQueries, text));
         }
-        let most = info.settings.iter().find(|(name, _)| name == "max_concurrent_queries_for_user");
+        let most = settings.iter().find(|(name, _)| name == "max_concurrent_queries_for_user");
         if let Some(most) = most.and_then(|(_, n)| n.parse::<usize>().ok()).filter(|n| *n > 0 && !info.about_queries) {
             // The query of this id is either replaced, or the reason to refuse.
-            let others = own().filter(|p| p.user == info.user && p.query_id != info.query_id).count();
+            let others = own().filter(|p| p.record.user == *user && p.record.query_id != *query_id).count();
             if others >= most {
-                let text =
-                    format!("Too many simultaneous queries for user {}. Current: {others}, maximum: {most}", info.user);
+                let text = format!("Too many simultaneous queries for user {user}. Current: {others}, maximum: {most}");
                 return Err(Error::retry(Code::TooManySimultaneousQueries, text));
             }
         }
-        if running.values().any(|p| p.query_id == info.query_id && p.tenant == info.tenant) {
-            let text = format!("Query with id = {} is already running", info.query_id);
+        if running.values().any(|p| p.is(*tenant, query_id)) {
+            let text = format!("Query with id = {query_id} is already running");
             return Err(Error::new(Code::QueryWithSameIdIsAlreadyRunning, text));
         }
         let key = self.next.fetch_add(1, Ordering::Relaxed);
@@ -226,21 +198,21 @@ impl ProcessList {
         runtime: &tokio::runtime::Handle,
     ) -> Result<QueryGuard> {
         let began = Instant::now();
-        let has_id = |p: &&ProcessInfo| p.query_id == info.query_id && p.tenant == info.tenant;
+        let super::QueryRecord { tenant, user, query_id, .. } = &info.record;
         loop {
             let taken = match self.enter(info.clone()) {
                 Err(e) if e.code == Code::QueryWithSameIdIsAlreadyRunning => e,
                 entered => return entered,
             };
             // It may have ended meanwhile.
-            if let Some(old) = self.running.lock().values().find(has_id) {
-                if old.user != info.user {
+            if let Some(old) = self.running.lock().values().find(|p| p.is(*tenant, query_id)) {
+                if old.record.user != *user {
                     return Err(taken);
                 }
                 old.cancel.cancel();
             }
             if began.elapsed().as_secs_f64() * 1000.0 >= most_ms {
-                let text = format!("Query with id = {} is already running and can't be stopped", info.query_id);
+                let text = format!("Query with id = {query_id} is already running and can't be stopped");
                 return Err(Error::new(Code::QueryWithSameIdIsAlreadyRunning, text));
             }
             info.cancel.check()?;
@@ -249,7 +221,7 @@ impl ProcessList {
     }
     /// The running queries of a tenant.
     pub fn list(&self, tenant: TenantId) -> Vec<ProcessInfo> {
-        let mut all: Vec<_> = self.running.lock().values().filter(|p| p.tenant == tenant).cloned().collect();
+        let mut all: Vec<_> = self.running.lock().values().filter(|p| p.record.tenant == tenant).cloned().collect();
         all.sort_by_key(|p| p.uptime);
         all
     }
@@ -285,7 +257,7 @@ impl ProcessList {
     pub fn kill(&self, tenant: TenantId, query_id: &str) -> bool {
         let running = self.running.lock();
         let mut found = false;
-        for p in running.values().filter(|p| p.tenant == tenant && &*p.query_id == query_id) {
+        for p in running.values().filter(|p| p.is(tenant, query_id)) {
             p.cancel.cancel();
             found = true;
         }

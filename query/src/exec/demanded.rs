@@ -107,7 +107,7 @@ struct Part {
 
 /// The parts of a key or an index, from its list of expressions.
 fn key(env: &Arc<QueryEnv>, schema: &TableSchema, list: &str) -> Result<Vec<Part>> {
-    let stored = schema.columns.iter().filter(|c| !c.hidden && c.is_stored());
+    let stored = schema.declared_stored();
     let (ids, visible): (Vec<u32>, Vec<(String, Type)>) =
         stored.map(|c| (c.id.0, (c.name.to_string(), c.ty.clone()))).unzip();
     let list = expression_of(&format!("tuple({list})"))?;

@@ -6,9 +6,12 @@ use super::conversion_cast::accurate_values;
 use super::num::illegal;
 use super::seen::KEPT;
 use super::wide::shape;
-use super::{Arg, Call};
+use super::{Arg, Call, EvalContext};
+use crate::expr::internal;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray};
 use arrow::buffer::NullBuffer;
+use arrow::compute::kernels::cmp;
+use arrow::compute::nullif;
 use arrow::row::Rows;
 use hashbrown::HashMap;
 use olly_types::{Code, Error, Result, Type};
@@ -44,6 +47,12 @@ fn narrowest(types: &[&Type], any_null: bool) -> Option<Type> {
     let base = match first {
         _ if bases.iter().all(|t| t.equals_but_for_zones(first)) => first.clone(),
         _ if bases.iter().all(|t| matches!(t, Type::Bool | Type::UInt8)) => first.clone(),
+        _ if bases.iter().all(|t| matches!(t, Type::Date | Type::DateTime(_))) => Type::Date,
+        _ if bases.iter().all(|t| t.is_string()) => {
+            let mut fixed = bases.iter().copied().filter(|t| **t != Type::String);
+            let one = fixed.next()?;
+            fixed.all(|other| other == one).then(|| one.clone())?
+        }
         Type::Array(_) => {
             let items = bases.iter().map(|t| if let Type::Array(item) = t { Some(&**item) } else { None });
             Type::array(narrowest(&items.collect::<Option<Vec<&Type>>>()?, any_null)?)
@@ -79,19 +88,23 @@ struct Side {
     /// The type of the items of `list`.
     ty: Type,
     keys: Rows,
-    /// NULL where an integer is none of the common type.
+    /// NULL where an integer or a time is none of the common type.
     fitting: Option<NullBuffer>,
 }
 
 impl Side {
-    /// `common`: the narrowest type, where the arguments' types differ. Integers are compared by value; all else is cast to it: 1.5
-    /// among integers is 1.
+    /// `common`: the narrowest type, where the arguments' types differ. Integers and times are compared by value; all else is cast
+    /// to it: 1.5 among integers is 1.
     fn of(call: &Call<'_>, at: usize, ty: &Type, common: Option<&Type>) -> Result<Side> {
         let (mut list, mut ty) = (list_of(call, at)?, ty.clone());
         if let Some(common) = common {
-            if shape(ty.base()).is_some() {
-                let number = if *common.base() == Type::Bool { &Type::UInt8 } else { common.base() };
-                let values = accurate_values(list.values(), &ty, number, call.context)?;
+            let exact = match (ty.base(), common.base()) {
+                (Type::DateTime(_), Type::Date) => Some(midnights(list.values(), &ty, call.context)?),
+                (own, _) if shape(own).is_none() => None,
+                (_, Type::Bool) => Some(accurate_values(list.values(), &ty, &Type::UInt8, call.context)?),
+                (_, number) => Some(accurate_values(list.values(), &ty, number, call.context)?),
+            };
+            if let Some(values) = exact {
                 let given = list.values().logical_nulls();
                 let fitting = values.logical_nulls().map(|own| match given {
                     Some(given) => NullBuffer::new(own.inner() | &!given.inner()),
@@ -99,6 +112,8 @@ impl Side {
                 });
                 return Ok(Side { list, ty, keys: keys(&values)?, fitting });
             }
+            // What does not fit is an error, unless the argument itself may have NULL.
+            let common = if ty.is_nullable() { common } else { common.base() };
             let (from, to) = (Type::array(ty), Type::array(common.clone()));
             list = convert(&call.array(at)?, &from, &to, call.context, OnError::Fail)?.as_list::<i32>().clone();
             ty = common.clone();
@@ -112,6 +127,15 @@ impl Side {
         let fits = move |i: &u32| self.fitting.as_ref().is_none_or(|fitting| fitting.is_valid(*i as usize));
         (from..to).filter(fits).map(move |i| (i, self.keys.row(i as usize).data()))
     }
+}
+
+/// The days that begin at these times; NULL for other times.
+fn midnights(times: &ArrayRef, ty: &Type, context: &EvalContext) -> Result<ArrayRef> {
+    let (day, time) = (Type::nullable(Type::Date), Type::nullable(ty.base().clone()));
+    let times = convert(times, ty, &time, context, OnError::Fail)?;
+    let days = convert(&times, &time, &day, context, OnError::Fail)?;
+    let starts = convert(&days, &day, &time, context, OnError::Fail)?;
+    nullif(&days, &cmp::neq(&times, &starts).map_err(internal)?).map_err(internal)
 }
 
 pub(super) fn intersect(call: &Call<'_>) -> Result<ArrayRef> {

@@ -1,7 +1,7 @@
 //! The mean of a row's values, in their common type.
 
 use super::coerce::coerce_in;
-use super::num::{Native, array, decimal_array, illegal, natives, wides};
+use super::num::{Native, array, illegal, natives, wides};
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls, wide};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
@@ -96,15 +96,19 @@ fn mean(call: &Call<'_>) -> Result<ArrayRef> {
     let values = match ty {
         Type::Float32 => array(means!(f32, natives::<f32>)),
         Type::Float64 => array(means!(f64, natives::<f64>)),
-        Type::Wide(_) => {
+        Type::Wide(_) | Type::Decimal(..) => {
             let numbers = columns.iter().map(|c| wide::numbers(c, ty)).collect::<Result<Vec<_>>>()?;
+            // ClickHouse sums nothing for two integers of one type.
+            let is_pair = matches!(call.types, [a, b] if a == b && a.is_wide_integer() && !a.is_nullable());
             let row = |row: usize| {
                 let given = columns.iter().zip(&numbers).filter(|(column, _)| column.is_valid(row));
-                wide::mean(&given.map(|(_, numbers)| numbers[row]).collect::<Vec<_>>(), ty)
+                match given.map(|(_, numbers)| numbers[row]).collect::<Vec<_>>()[..] {
+                    [a, b] if is_pair => wide::middle(a, b, ty),
+                    ref all => wide::mean(all, ty),
+                }
             };
             wide::column((0..call.rows).map(row).collect(), ty)?
         }
-        Type::Decimal(..) => decimal_array(means!(i128, wides), ty)?,
         _ => {
             let whole = means!(i128, wides);
             with_native!(ty, T => Ok(array(whole.into_iter().map(T::of_i128).collect::<Vec<T>>())))?

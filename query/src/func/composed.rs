@@ -211,7 +211,9 @@ fn nested(args: &[Expr], context: &EvalContext) -> Result<Expr> {
     let zipped = call_named("arrayZip", arrays.to_vec(), context)?;
     let Type::Array(item) = &zipped.ty else { return Ok(zipped) };
     let Type::Tuple(elements) = &**item else { return Ok(zipped) };
-    let named = names.iter().zip(elements.iter()).map(|(name, (_, ty))| {
+    let named = names.iter().zip(elements.iter()).zip(arrays).map(|((name, (_, plain)), array)| {
+        // Unlike arrayZip it keeps LowCardinality.
+        let ty = if let Type::Array(own) = &array.ty { &**own } else { plain };
         let name = String::from_utf8_lossy(name.as_bytes().unwrap_or_default()).into_owned();
         (Some(std::sync::Arc::from(name)), ty.clone())
     });

@@ -136,7 +136,8 @@ impl EvalContext {
     }
     /// For the functions that write values alike whatever the settings of formats say.
     pub fn without_formats(&self) -> EvalContext {
-        EvalContext { formats: Arc::default(), ..self.clone() }
+        let formats = olly_types::text::TextOptions { zone: self.formats.zone, ..Default::default() };
+        EvalContext { formats: Arc::new(formats), ..self.clone() }
     }
     /// The type of a stored column in this query: one without a zone is in the server's, whatever the session's is.
     pub fn stored_type(&self, ty: &Type) -> Type {

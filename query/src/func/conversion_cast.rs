@@ -217,6 +217,8 @@ fn accurate(call: &Call<'_>) -> Result<ArrayRef> {
         Err(Error::new(Code::CannotConvertType, text))
     };
     if from.is_compound() && unfit(&array, from, call.result, call.context)?.true_count() > 0 {
+        // A NULL that has no place is CAST's error.
+        cast(call, OnError::Fail)?;
         return lost();
     }
     let checked =

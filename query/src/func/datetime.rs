@@ -276,11 +276,15 @@ pub(super) fn call_unit(call: &Call<'_>, name: &str) -> Result<IntervalUnit> {
 }
 
 fn to_time_zone(args: &[Arg]) -> Result<Type> {
-    let zone = constant_text(&args[1], "toTimeZone")?;
-    Zone::load(&zone)?;
+    let zone = || -> Result<String> {
+        // Whatever is wrong with it, ClickHouse finds fault with its column.
+        let zone = constant_text(&args[1], "toTimeZone").map_err(|e| Error { code: Code::IllegalColumn, ..e })?;
+        Zone::load(&zone)?;
+        Ok(zone)
+    };
     match &args[0].ty {
-        Type::DateTime(_) => Ok(Type::DateTime(Some(zone.into()))),
-        Type::DateTime64(p, _) => Ok(Type::DateTime64(*p, Some(zone.into()))),
+        Type::DateTime(_) => Ok(Type::DateTime(Some(zone()?.into()))),
+        Type::DateTime64(p, _) => Ok(Type::DateTime64(*p, Some(zone()?.into()))),
         other => Err(illegal(other, "toTimeZone")),
     }
 }

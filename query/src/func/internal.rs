@@ -47,12 +47,15 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "__plainText",
         syntax: "__plainText(x)",
-        description: "What `toString` gives where no setting of formats was changed.",
+        description: "What `toString` gives where no setting of formats was changed; where the result has texts inside, what a cast gives.",
         nulls: Nulls::Propagate,
         low_cardinality: LowCardinality::Dictionary,
         infer: |_| Ok(Type::String),
         eval: |c| {
             let plain = Call { context: &c.context.without_formats(), ..*c };
+            if c.result.base().is_compound() {
+                return convert(&c.array(0)?, &c.types[0], c.result.base(), plain.context, OnError::Fail);
+            }
             super::composed::evaluate(&plain, |a, c| crate::bind::call_named("toString", a.to_vec(), c))
         },
         ..INTERNAL

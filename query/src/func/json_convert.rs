@@ -222,9 +222,9 @@ fn whole(v: &Json, ty: &Type) -> Option<i128> {
         Json::UInt(n) => i128::from(*n),
         Json::Double(f) => cut(*f)?,
         Json::Text(s) => match std::str::from_utf8(s).ok()?.parse::<i128>() {
-            Ok(n) => n,
-            Err(_) if s.is_empty() => return None,
-            Err(_) => cut(parse_float(s)?)?,
+            Ok(n) if range.contains(&n) => n,
+            _ if s.is_empty() => return None,
+            _ => cut(parse_float(s)?)?,
         },
         _ => return None,
     };

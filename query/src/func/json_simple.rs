@@ -1,13 +1,13 @@
 //! simpleJSON* (visitParam*): members found by a plain search for `"name":`, without parsing what stands before.
 //! Meant for JSON as ClickHouse itself writes it: no spaces around the colon, names without escapes.
 
+use super::long_double::shifted;
 use super::num::*;
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use olly_types::text::Cursor;
 use olly_types::text::read_float;
 use olly_types::{Code, Error, Result, Type};
-use std::io::Write;
 
 const BASE: Function = Function { family: Family::Json, arity: (2, 2), ..FUNCTION };
 
@@ -139,20 +139,6 @@ fn sign(s: &[u8]) -> (bool, &[u8]) {
 /// The digits that a text begins with, and the rest.
 fn digits(s: &[u8]) -> (&[u8], &[u8]) {
     s.split_at(s.iter().take_while(|b| b.is_ascii_digit()).count())
-}
-/// The float that is nearest to `n` times ten to the `power`.
-fn shifted(n: u64, power: i64) -> f64 {
-    match power {
-        0 => n as f64,
-        // Both are floats as they are, so that one rounding is all.
-        1..=19 if n < 1 << 53 => n as f64 * 10u64.pow(power as u32) as f64,
-        -19..0 if n < 1 << 53 => n as f64 / 10u64.pow(power.unsigned_abs() as u32) as f64,
-        _ => {
-            let mut text = std::io::Cursor::new([0; "18446744073709551615e-9223372036854775808".len()]);
-            let written = write!(text, "{n}e{power}").map_or(0, |()| text.position() as usize);
-            str::from_utf8(&text.get_ref()[..written]).ok().and_then(|text| text.parse().ok()).unwrap_or(0.0)
-        }
-    }
 }
 /// The content of a quoted text; nothing where it does not end. Wrong escapes are read as ClickHouse reads them.
 fn text(s: &[u8]) -> Option<Vec<u8>> {

@@ -13,6 +13,7 @@ use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, MapArray, make_compar
 use arrow::buffer::OffsetBuffer;
 use arrow::compute::SortOptions;
 use arrow::datatypes::UInt32Type;
+use olly_types::ty::Wide;
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -337,6 +338,15 @@ fn sum_type(args: &[Arg], name: &str) -> Result<Type> {
         t if t.is_float() => Type::Float64,
         // No other type becomes one of these.
         Type::Wide(w) if w.is_integer() && v.iter().all(|own| *own == value) => value.clone(),
+        // ClickHouse fails on narrower decimals, and converts no scale.
+        Type::Decimal(_, s) if v.iter().all(|t| matches!(t, Type::Decimal(19.., own) if own == s)) => {
+            Type::Decimal(38, *s)
+        }
+        Type::Wide(Wide::Decimal(_, s))
+            if v.iter().all(|t| matches!(t, Type::Wide(Wide::Decimal(_, own)) if own == s)) =>
+        {
+            Type::decimal(76, *s)
+        }
         t => match int_shape(t) {
             Some((true, _)) => Type::Int64,
             Some((false, _)) => Type::UInt64,
@@ -370,6 +380,7 @@ fn sums(call: &Call<'_>, minus: bool) -> Result<ArrayRef> {
                     (Value::UInt(n), _) => Value::UInt(n.wrapping_neg()),
                     (Value::Int(n), _) => Value::Int(n.wrapping_neg()),
                     (Value::Float(f), _) => Value::Float(-f),
+                    (Value::Decimal(n), _) => Value::Decimal(n.checked_neg().ok_or_else(overflow)?),
                     (Value::Bytes(n), Type::Wide(w)) => Value::bytes(w.carried(w.get(n).wrapping_neg())),
                     _ => v.clone(),
                 };
@@ -386,6 +397,9 @@ fn sums(call: &Call<'_>, minus: bool) -> Result<ArrayRef> {
                         (Value::UInt(a), Value::UInt(b), _) => Value::UInt(a.wrapping_add(*b)),
                         (Value::Int(a), Value::Int(b), _) => Value::Int(a.wrapping_add(*b)),
                         (Value::Float(a), Value::Float(b), _) => Value::Float(a + b),
+                        (Value::Decimal(a), Value::Decimal(b), _) => {
+                            Value::Decimal(a.checked_add(*b).ok_or_else(overflow)?)
+                        }
                         (Value::Bytes(a), Value::Bytes(b), Type::Wide(w)) => {
                             Value::bytes(w.carried(w.get(a).wrapping_add(w.get(b))))
                         }

@@ -2,15 +2,17 @@
 
 use super::array::{flat, list_of, with_default};
 use super::array_split::{Limited, limits_of};
+use super::conversion_cast::accurate_values;
 use super::map::{build, sides};
 use super::map_change::entries;
 use super::num::*;
 use super::order::By;
-use super::{Arg, Call, Column, FUNCTION, Family, Function, LowCardinality, Nulls};
+use super::{Arg, Call, Column, FUNCTION, Family, Function, LowCardinality, Nulls, wide};
 use crate::expr::{internal, meter, metered};
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, StructArray, UInt32Array};
 use arrow::buffer::OffsetBuffer;
-use olly_types::ty::carrier_field;
+use arrow::datatypes::i256;
+use olly_types::ty::{Wide, carrier_field};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -137,7 +139,7 @@ fn series_of(types: &[&Type]) -> Result<(Type, Type, usize)> {
     }
     for ty in [key.without_low_cardinality(), value.without_low_cardinality()].into_iter().chain(types.get(n).copied())
     {
-        if int_shape(ty).is_none() || *ty == Type::Bool {
+        if !wide::is_integer(ty) || *ty == Type::Bool {
             let text =
                 format!("Function {name} key argument should be of signed or unsigned integer type. Actual type {ty}");
             return Err(Error::new(Code::IllegalTypeOfArgument, text));
@@ -155,6 +157,16 @@ fn series_type(args: &[Arg]) -> Result<Type> {
 /// Keys of one row's series, as ClickHouse bounds them.
 const MOST: i128 = 1 << 30;
 
+/// What is added to integers of a type, so that they are in their order as signed ones.
+fn shift(ty: &Type) -> i256 {
+    if *ty == Type::Wide(Wide::UInt256) { i256::MIN } else { i256::ZERO }
+}
+
+fn shifted(integers: &ArrayRef, ty: &Type) -> Result<Vec<i256>> {
+    let shift = shift(ty);
+    Ok(wide::numbers(integers, ty)?.into_iter().map(|n| n.wrapping_add(shift)).collect())
+}
+
 fn series(call: &Call<'_>) -> Result<ArrayRef> {
     let (key_type, value_type, n) = series_of(&call.types.iter().collect::<Vec<_>>())?;
     let (key, value) = (key_type.without_low_cardinality(), value_type.without_low_cardinality());
@@ -170,10 +182,11 @@ fn series(call: &Call<'_>) -> Result<ArrayRef> {
         }
         (OffsetBuffer::from_lengths(keys.offsets().lengths()), flat(&keys), flat(&values))
     };
-    let numbers = wides(&super::coerce::coerce(&keys, &key_type, key)?)?;
+    let numbers = shifted(&super::coerce::coerce(&keys, &key_type, key)?, key)?;
     let values = super::coerce::coerce(&values, &value_type, value)?;
-    let amounts = wides(&values)?;
-    let limits = if call.args.len() > n { Some(wide_vals(call, n)?) } else { None };
+    let amounts = shifted(&values, value)?;
+    let limits = call.types.get(n).map(|ty| accurate_values(&call.array(n)?, ty, key, call.context)).transpose()?;
+    let ends = limits.as_ref().map_or(Ok(Vec::new()), |limits| shifted(limits, key))?;
     let missing = values.len() as u32;
     let (mut out, mut picks, mut lengths) = (Vec::new(), Vec::new(), Vec::with_capacity(call.rows));
     for row in 0..call.rows {
@@ -183,29 +196,26 @@ fn series(call: &Call<'_>) -> Result<ArrayRef> {
             lengths.push(0);
             continue;
         };
-        let end = match &limits {
-            Some(limits) => {
-                let end = limits.get(row);
-                if !super::cast::holds(key, end) {
-                    let text = format!("Value {end} cannot be safely converted into type {key}");
-                    return Err(Error::new(Code::CannotConvertType, text));
-                }
-                end
-            }
-            None => *largest,
-        };
-        let count = (end - least + 1).max(0);
+        if limits.as_ref().is_some_and(|limits| limits.is_null(row)) {
+            let text = format!("The last key of mapPopulateSeries cannot be safely converted into type {key}");
+            return Err(Error::new(Code::CannotConvertType, text));
+        }
+        let end = ends.get(row).unwrap_or(largest);
+        // Of a key that is not below the least; of one that is too far, a place that no series has.
+        let place = |key: &i256| key.checked_sub(*least).and_then(i256::to_i128).map_or(MOST, |n| n.min(MOST));
+        let count = if end < least { 0 } else { place(end) + 1 };
         if count > MOST {
             let text = "Function mapPopulateSeries too large array size in the result";
             return Err(Error::new(Code::TooLargeArraySize, text));
         }
-        meter::room((out.len() + count as usize).saturating_mul(32))?;
+        meter::room((out.len() + count as usize).saturating_mul(80))?;
         let start = picks.len();
-        out.extend((0..count).map(|i| least + i));
+        let first = least.wrapping_sub(shift(key));
+        out.extend((0..count).map(|i| first.wrapping_add(i256::from_i128(i))));
         picks.resize(start + count as usize, missing);
         for (i, number) in own.iter().enumerate() {
             // Of equal keys the least value, since ClickHouse sorts the pairs.
-            if let Some(pick) = picks[start..].get_mut((number - least) as usize)
+            if let Some(pick) = picks[start..].get_mut(place(number) as usize)
                 && (*pick == missing || amounts.get(from + i) < amounts.get(*pick as usize))
             {
                 *pick = (from + i) as u32;
@@ -213,7 +223,7 @@ fn series(call: &Call<'_>) -> Result<ArrayRef> {
         }
         lengths.push(count as usize);
     }
-    let keys = crate::with_native!(key, T => Ok::<ArrayRef, Error>(array(out.into_iter().map(T::of_i128).collect::<Vec<T>>())))?;
+    let keys = wide::column(out, key)?;
     let values = with_default(&values, value)?;
     let values = metered::take(&values, &UInt32Array::from(picks)).map_err(internal)?;
     let offsets = OffsetBuffer::from_lengths(lengths);

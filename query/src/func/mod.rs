@@ -106,6 +106,7 @@ mod key_values;
 mod label_replace;
 mod like_escape;
 mod logical;
+mod long_double;
 pub(crate) mod map;
 mod map_change;
 mod map_order;

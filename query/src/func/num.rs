@@ -146,6 +146,10 @@ pub fn borrowed<T: Native>(array: &ArrayRef) -> Result<Cow<'_, [T]>> {
         DataType::Float64 => from!(at::Float64Type, of_f64, f64),
         DataType::Decimal32(..) => from!(at::Decimal32Type, of_i64, i64),
         DataType::Decimal64(..) => from!(at::Decimal64Type, of_i64, i64),
+        DataType::Decimal128(..) if T::Arrow::DATA_TYPE == DataType::Float64 => {
+            let digits = array.as_primitive::<at::Decimal128Type>().values();
+            digits.iter().map(|n| T::of_f64(super::long_double::of_i128(*n))).collect()
+        }
         DataType::Decimal128(..) => from!(at::Decimal128Type, of_i128, i128),
         other => return Err(not_of(other, "a number")),
     }))

@@ -148,6 +148,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "ignore(x, …)",
         description: "0, whatever the arguments.",
         examples: &["SELECT ignore(1)"],
+        never_constant: |_| true,
         infer: |_| Ok(Type::UInt8),
         eval: |c| Ok(array(vec![0u8; c.rows])),
         family: Family::Other,

@@ -269,9 +269,9 @@ pub(super) fn order_or_null<'a>(a: Side<'a>, b: Side<'a>, equality: bool) -> Pai
     })
 }
 
-/// Equality for functions over arrays (`has`, `indexOf`): NULL equals NULL there.
+/// Equality for functions over arrays (`has`, `indexOf`): NULL equals NULL there, and inside of another value NaN equals NaN.
 pub(super) fn same<'a>(a: Side<'a>, b: Side<'a>) -> Pairs<'a, bool> {
-    let of = order(a, b, None);
+    let of = order(a, b, a.1.base().is_compound().then_some(Ordering::Greater));
     Box::new(move |i, j| Ok(of(i, j)? == Some(Ordering::Equal)))
 }
 

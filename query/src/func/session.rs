@@ -270,7 +270,7 @@ fn format_queries(call: &Call<'_>, multiline: bool, or_null: bool) -> Result<Arr
         let options = ParseOptions { implicit_select: call.context.modes.implicit_select, ..ParseOptions::default() };
         match parse_statement(text, options) {
             Ok(statement) => {
-                let formatted = format_statement(&statement, multiline);
+                let formatted = format_statement(&statement.with_repeated_settings(), multiline);
                 bytes += formatted.len();
                 out.append_value(formatted.as_bytes());
             }

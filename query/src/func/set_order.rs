@@ -5,9 +5,12 @@
 
 use super::hash_algorithms::murmur_mix;
 use super::num::natives;
+use super::wide::numbers;
 use crate::expr::{meter, metered};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray};
-use arrow::datatypes::{DataType, Float32Type, Float64Type};
+use arrow::datatypes::{DataType, Float32Type, Float64Type, i256};
+use olly_types::cityhash::combine;
+use olly_types::ty::Wide;
 use olly_types::value::value_at;
 use olly_types::{Error, Result, Type, Value};
 use std::ops::Range;
@@ -19,6 +22,8 @@ pub(crate) const MOST: usize = 10_000;
 pub(crate) enum Keys {
     Numbers(Vec<u64>),
     Bytes(BinaryViewArray),
+    /// Numbers of more than 64 bits, and their type.
+    Wide(Vec<i256>, Type),
 }
 
 impl Keys {
@@ -34,9 +39,7 @@ impl Keys {
                 Keys::Bytes(texts.as_binary_view().clone())
             }
             Type::Nothing => Keys::Numbers(vec![0; items.len()]),
-            Type::Decimal(19.., _) | Type::Wide(_) => {
-                return Err(Error::unsupported(format!("the order of a set of {ty}")));
-            }
+            wide @ (Type::Decimal(19.., _) | Type::Wide(_)) => Keys::Wide(numbers(items, wide)?, wide.clone()),
             Type::Uuid
             | Type::Ipv4
             | Type::Ipv6
@@ -70,6 +73,7 @@ impl Keys {
         match self {
             Keys::Numbers(n) => n[i as usize] == n[j as usize],
             Keys::Bytes(t) => t.value(i as usize) == t.value(j as usize),
+            Keys::Wide(n, _) => n[i as usize] == n[j as usize],
         }
     }
     /// None for 0 and for no bytes.
@@ -77,12 +81,25 @@ impl Keys {
         match self {
             Keys::Numbers(n) => of_number(n[i as usize]),
             Keys::Bytes(t) => of_bytes(t.value(i as usize)),
+            Keys::Wide(n, ty) => of_wide(n[i as usize], ty),
         }
     }
 }
 
 fn of_number(bits: u64) -> Option<u64> {
     (bits != 0).then(|| murmur_mix(bits))
+}
+
+/// Source: ClickHouse `src/Common/HashTable/Hash.h`, which leaves out the highest word of 256 bits with a sign.
+fn of_wide(number: i256, ty: &Type) -> Option<u64> {
+    let (low, high) = number.to_parts();
+    let [a, b, c, d] = [low as u64, (low >> 64) as u64, high as u64, (high >> 64) as u64];
+    (number != i256::ZERO).then(|| match ty {
+        Type::Wide(Wide::UInt128) => combine(a, b),
+        Type::Wide(Wide::UInt256) => combine(combine(a, b), combine(c, d)),
+        Type::Wide(Wide::Int256 | Wide::Decimal(..)) => murmur_mix(a ^ b ^ c),
+        _ => murmur_mix(a ^ b),
+    })
 }
 
 fn of_bytes(bytes: &[u8]) -> Option<u64> {

@@ -122,7 +122,7 @@ fn by_text(call: &Call<'_>) -> Result<ArrayRef> {
 
 fn by_pattern(call: &Call<'_>) -> Result<ArrayRef> {
     let (regex, limit) = (constant_pattern(call, 0)?, Limit::of(call, 2)?);
-    let characters = regex.as_str().is_empty();
+    let characters = call.constant(0)?.is_some_and(|pattern| pattern.as_bytes().is_some_and(<[u8]>::is_empty));
     lists(call, 1, |s, out| {
         if characters {
             out.extend(limit.first(s, s.chunks(1)));

@@ -69,20 +69,24 @@ fn as_number(ty: &Type) -> Type {
 fn is_convertible(from: &Type, x: &Type) -> bool {
     match (from, x) {
         (Type::Bool, _) | (_, Type::Bool) => false,
-        (Type::String, other) | (other, Type::String) => other.is_integer(),
+        // Not floats by texts: ClickHouse does not find some of them (1.14).
+        (Type::String, x) => x.is_integer(),
+        (from, Type::String) => from.is_integer() || from.is_float(),
         _ if x.is_decimal() => from.is_float(),
         _ => is_number(&as_number(from)) && is_number(&as_number(x)),
     }
 }
 
-/// The values sought in the type of x; NULL for those that it does not hold exactly, which no row has.
+/// The values sought in the type of x; NULL for those that it does not hold exactly, which no row has. Beside a Nullable x
+/// also for texts that are no numbers.
 fn fitting(values: &ArrayRef, from: &Type, x: &Type, context: &EvalContext) -> Result<ArrayRef> {
+    let (is_lenient, x) = (x.is_nullable(), x.base());
     let values = coerce(values, from, &Type::nullable(from.base().clone()))?;
     let (from, to) = (Type::nullable(as_number(from.base())), Type::nullable(x.clone()));
-    if *x == Type::String {
+    if *x == Type::String && !from.base().is_float() {
         return convert(&values, &from, &to, context, OnError::Fail);
     }
-    if x.is_decimal() {
+    if x.is_decimal() || *x == Type::String {
         let there = convert(&values, &from, &to, context, OnError::Null)?;
         let back = convert(&there, &to, &Type::nullable(Type::Float64), context, OnError::Null)?;
         let pairs = natives::<f64>(&values)?.into_iter().zip(natives::<f64>(&back)?);
@@ -94,7 +98,7 @@ fn fitting(values: &ArrayRef, from: &Type, x: &Type, context: &EvalContext) -> R
     }
     let whole = Type::nullable(if x.is_signed_integer() { Type::Int64 } else { Type::UInt64 });
     let numbers = convert(&values, &from, &whole, context, OnError::Null)?;
-    if numbers.null_count() > values.null_count() {
+    if !is_lenient && numbers.null_count() > values.null_count() {
         return Err(Error::new(Code::CannotParseText, format!("Cannot parse a string of function transform as {x}")));
     }
     accurate_values(&numbers, &whole, x, context)
@@ -149,8 +153,8 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
             (first_null(&from), from, key)
         }
         None => {
-            let key = call.types[0].base().clone();
-            (first_null(&from), fitting(&from, from_type, &key, call.context)?, key)
+            let x = &call.types[0];
+            (first_null(&from), fitting(&from, from_type, x, call.context)?, x.base().clone())
         }
     };
     let to = coerce(&to, &to_type, &value)?;

@@ -63,27 +63,24 @@ pub const FUNCTIONS: &[Function] = &[
     },
 ];
 
-/// What stands in the brackets that begin at `from`: an IPv6 address, or anything without letters that URLs have for other ends.
-fn bracketed(s: &[u8], from: usize) -> Option<std::ops::Range<usize>> {
-    let end = from + 1 + s.get(from + 1..)?.iter().position(|b| b" \t<>{}|\\^~[];=&%/?#.@".contains(b))?;
-    (s.get(end) == Some(&b']') && end > from + 1).then_some(from + 1..end)
-}
-
 /// Where the host stands.
 fn host_range(s: &[u8]) -> Option<std::ops::Range<usize>> {
     if s.len() < 2 {
         return None;
     }
     let from = scheme_end(s, b"[")?;
-    if s.get(from) == Some(&b'[') {
-        return bracketed(s, from);
-    }
-    let (mut start, mut end) = (from, s.len());
+    // An IPv6 address stands in brackets.
+    let mut bracketed = s.get(from) == Some(&b'[');
+    let (mut start, mut end) = (from + usize::from(bracketed), s.len());
     let (mut dot, mut colon) = (None, None);
     // Letters that only a user may have, whether there was one, and whether a password would end at the colon.
     let (mut odd, mut user, mut wrong) = (false, false, false);
     for (i, b) in s.iter().enumerate().skip(from) {
         match b {
+            b'[' if i < start => {}
+            b']' if bracketed => return (!odd && start < i).then_some(start..i),
+            b'.' | b'@' if bracketed => return None,
+            b':' if bracketed => {}
             b'.' if user || colon.is_none() => dot = Some(i),
             b':' if user || colon.is_some() => {
                 end = i;
@@ -99,8 +96,10 @@ fn host_range(s: &[u8]) -> Option<std::ops::Range<usize>> {
                 end = i;
                 break;
             }
-            b'@' if s.get(i + 1) == Some(&b'[') => return bracketed(s, i + 1),
-            b'@' => (odd, user, start) = (false, true, i + 1),
+            b'@' => {
+                bracketed = s.get(i + 1) == Some(&b'[');
+                (odd, user, start) = (false, true, i + 1 + usize::from(bracketed));
+            }
             b';' | b'=' | b'&' | b'~' | b'%' => odd = true,
             b' ' | b'\t' | b'<' | b'>' | b'{' | b'}' | b'|' | b'\\' | b'^' | b'[' | b']' => {
                 colon?;

@@ -9,7 +9,7 @@ use super::arithmetic::{ended, float_vals, least_division, zero_division};
 use super::math::{Mode, greatest_power};
 use super::num::*;
 use super::wide_cast::from_float;
-use super::{Arg, Call};
+use super::{Arg, Call, long_double};
 use crate::with_native;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, FixedSizeBinaryArray};
 use arrow::datatypes::i256;
@@ -24,7 +24,7 @@ pub(super) fn takes_part(call: &Call<'_>) -> bool {
 }
 
 /// Whether a type is an integer or a float of any width (Bool too, no decimal).
-pub(super) fn is_number(ty: &Type) -> bool {
+pub(crate) fn is_number(ty: &Type) -> bool {
     ty.is_number() || ty.is_wide_integer()
 }
 
@@ -278,6 +278,16 @@ pub(super) fn signless(call: &Call<'_>, absolute: bool) -> Result<ArrayRef> {
     column(x.each(call.rows, turn), call.result)
 }
 
+/// The mean of two numbers of a type, towards zero, for which nothing wraps.
+pub(super) fn middle(a: i256, b: i256, ty: &Type) -> i256 {
+    let ((negative, x), (other, y)) = (size(a, ty), size(b, ty));
+    if negative != other {
+        return mean(&[a, b], ty);
+    }
+    let half = (x & y).wrapping_add(((x ^ y) >> 1u8) & i256::MAX);
+    if negative { half.wrapping_neg() } else { half }
+}
+
 /// The mean of numbers of a type, towards zero. Sums wrap in 256 bits, and have no sign where no number has one.
 pub(super) fn mean(values: &[i256], ty: &Type) -> i256 {
     let sum = values.iter().fold(i256::ZERO, |sum, n| sum.wrapping_add(*n));
@@ -440,7 +450,7 @@ pub(super) fn byte_swap(call: &Call<'_>) -> Result<ArrayRef> {
     column(argument(call, 0)?.each(call.rows, swap), call.result)
 }
 
-/// The values as Float64, rounded once.
+/// The values as Float64.
 pub(crate) fn floats(array: &ArrayRef, ty: &Type) -> Result<Vec<f64>> {
     let unit = ten_to(ty.decimal_digits().map_or(0, |(_, scale)| scale));
     Ok(numbers(array, ty)?.into_iter().map(|n| to_float(n, ty) / unit).collect())
@@ -449,19 +459,11 @@ pub(crate) fn floats(array: &ArrayRef, ty: &Type) -> Result<Vec<f64>> {
 pub(crate) fn to_float(n: i256, ty: &Type) -> f64 {
     let (negative, size) = size(n, ty);
     let (low, high) = size.to_parts();
-    let high = high as u128;
-    let bits = if high > 0 { 256 - high.leading_zeros() } else { 128 - low.leading_zeros() };
-    let f = if bits <= 64 {
-        low as u64 as f64
-    } else {
-        // The highest 64 bits; the last of them stands for all behind them too, so that the float is rounded right.
-        let drop = bits - 64;
-        let behind = |n: u128, bits: u32| n & !(u128::MAX << bits) != 0;
-        let (top, rest) = match drop {
-            128.. => ((high >> (drop - 128)) as u64, low != 0 || behind(high, drop - 128)),
-            _ => ((high << (128 - drop) | low >> drop) as u64, behind(low, drop)),
-        };
-        (top | u64::from(rest)) as f64 * 2f64.powi(drop as i32)
+    // ClickHouse adds words of 64 bits from the highest on; behind two of them a long double takes no more.
+    let f = match high as u128 {
+        0 => long_double::scaled(low, 0),
+        high if high >> 64 == 0 => long_double::scaled(high << 64 | low >> 64, 64),
+        high => long_double::scaled(high, 128),
     };
     if negative { -f } else { f }
 }
@@ -561,7 +563,7 @@ mod tests {
     }
 
     #[test]
-    fn floats_are_rounded_once_and_compared_exactly() {
+    fn floats_are_rounded_and_compared_exactly() {
         for text in
             ["0", "9007199254740993", "-123456789012345678901234567890", "340282366920938463463374607431768211457"]
         {

@@ -2,6 +2,7 @@
 
 use super::cast::{OnError, holds, impossible};
 use super::cast_time::not_finite;
+use super::long_double::rounded;
 use super::num::*;
 use super::wide::{column, floats, numbers, power, shape};
 use crate::with_native;
@@ -139,23 +140,9 @@ pub(crate) fn from_float(v: f64) -> i256 {
 fn doubles(v: f64) -> i256 {
     let unit = 2f64.powi(64);
     let above = v / unit;
-    let high = match above {
-        a if a < unit => i256::from_i128(i128::from(a as u64)),
-        a if a > unit => doubles(a),
-        _ => i256::ZERO,
-    };
+    let high = if above > unit { doubles(above) } else { i256::from_i128(i128::from(above as u64)) };
     let low = (v - above.floor() * unit) as u64;
     high.wrapping_mul(i256::from_i128(i128::from(u64::MAX))).wrapping_add(i256::from_i128(i128::from(low)))
-}
-
-/// To 64 bits of mantissa, halves to the even number.
-fn rounded(n: u128) -> u128 {
-    let drop = (128 - n.leading_zeros()).saturating_sub(64);
-    if drop == 0 {
-        return n;
-    }
-    let (kept, rest, half) = (n >> drop, n & !(u128::MAX << drop), 1u128 << (drop - 1));
-    (kept + u128::from(rest > half || rest == half && kept & 1 == 1)) << drop
 }
 
 /// Beyond 64 bits a Float32 is 2^63, with its sign.

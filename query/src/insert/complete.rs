@@ -80,8 +80,15 @@ fn key_of(
     cast(bound, &column.ty, &server.context)
 }
 
+/// The names and types by which expressions find a table's columns, by position.
+pub(super) fn by_position(table: &TableSchema, context: &EvalContext) -> Vec<(String, Type)> {
+    // A hidden column is called as its expression, which may be a name too: `point.x`.
+    let name = |c: &ColumnDef| if c.hidden { String::new() } else { c.name.to_string() };
+    table.columns.iter().map(|c| (name(c), context.stored_type(&c.ty))).collect()
+}
+
 /// Columns that are there, by position; what is missing is read by nobody.
-fn inputs(arrays: &[Option<ArrayRef>]) -> Vec<Column> {
+pub(super) fn inputs(arrays: &[Option<ArrayRef>]) -> Vec<Column> {
     let missing = || arrow::array::new_empty_array(&arrow::datatypes::DataType::UInt8);
     arrays.iter().map(|a| Column::Array(a.as_ref().map_or_else(missing, Arc::clone))).collect()
 }
@@ -144,10 +151,7 @@ impl Completer {
         schema: Arc<TableSchema>,
         is_computed: impl Fn(&ColumnDef) -> bool,
     ) -> Result<Completer> {
-        // A hidden column is called as its expression, which may be a name too: `point.x`.
-        let name = |c: &ColumnDef| if c.hidden { String::new() } else { c.name.to_string() };
-        let columns: Vec<(String, Type)> =
-            schema.columns.iter().map(|c| (name(c), env.context.stored_type(&c.ty))).collect();
+        let columns = by_position(&schema, &env.context);
         let binder = Binder::of_defaults(env);
         let server = Arc::new(env.as_of_server()?);
         let mut expressions = Vec::with_capacity(columns.len());
@@ -262,30 +266,37 @@ impl Completer {
         Ok(self.stored(arrays, |_| true))
     }
 
-    /// The stored columns that a batch has not. `checked` is told for which rows each constraint holds.
-    pub(super) fn missing_of(
-        &self,
-        env: &QueryEnv,
-        batch: &Batch,
-        checked: &mut dyn FnMut(&ConstraintDef, &BooleanBuffer),
-    ) -> Result<Vec<(ColumnId, ArrayRef)>> {
+    /// Of the columns of a batch, by position, those that [`Completer::missing_of`] reads, and some `others`.
+    pub(super) fn read_of(&self, batch: &Batch, others: &[usize]) -> Result<Vec<Option<ArrayRef>>> {
         let columns = &self.schema.columns;
         let is_missing = |def: &ColumnDef| batch.column(def.id).is_none();
         let computed = columns.iter().zip(&self.expressions).filter(|(def, _)| is_missing(def));
         let all = computed.filter_map(|(_, e)| e.as_ref()).chain(self.constraints.iter().map(|(_, e)| e));
-        let read: Vec<usize> = all.flat_map(Expr::columns).collect();
+        let read: Vec<usize> = all.flat_map(Expr::columns).chain(others.iter().copied()).collect();
         let nested: Vec<&str> = columns.iter().filter(|def| is_missing(def)).filter_map(structure).collect();
         // Maps leave their stored form at a cost, so only what is read does.
         let carried = |(i, def): (usize, &ColumnDef)| {
             let is_read = read.contains(&i) || structure(def).is_some_and(|name| nested.contains(&name));
             batch.column(def.id).filter(|_| is_read).map(|c| to_carrier(&c.array, &def.ty)).transpose()
         };
-        let mut arrays = columns.iter().enumerate().map(carried).collect::<Result<Vec<_>>>()?;
-        self.fill(env, batch.rows, &mut arrays, vec![None; columns.len()], is_missing)?;
+        columns.iter().enumerate().map(carried).collect()
+    }
+
+    /// The stored columns that a batch has not, for some `rows` of it, whose `arrays` get them too. `checked` is told for which rows each
+    /// constraint holds.
+    pub(super) fn missing_of(
+        &self,
+        env: &QueryEnv,
+        batch: &Batch,
+        (rows, arrays): (usize, &mut [Option<ArrayRef>]),
+        checked: &mut dyn FnMut(&ConstraintDef, &BooleanBuffer),
+    ) -> Result<Vec<(ColumnId, ArrayRef)>> {
+        let is_missing = |def: &ColumnDef| batch.column(def.id).is_none();
+        self.fill(env, rows, arrays, vec![None; self.schema.columns.len()], is_missing)?;
         for (constraint, condition) in &self.constraints {
-            checked(constraint, &holds(env, constraint, condition, &arrays, batch.rows)?);
+            checked(constraint, &holds(env, constraint, condition, arrays, rows)?);
         }
-        Ok(self.stored(arrays, is_missing))
+        Ok(self.stored(arrays.to_vec(), is_missing))
     }
 
     fn stored(&self, arrays: Vec<Option<ArrayRef>>, wanted: impl Fn(&ColumnDef) -> bool) -> Vec<(ColumnId, ArrayRef)> {

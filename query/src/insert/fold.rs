@@ -62,7 +62,7 @@ pub(super) fn check_marks(env: &QueryEnv, schema: &TableSchema, columns: &[(Colu
         return Ok(());
     }
     let values = |name: &Option<Arc<str>>| -> Option<&ArrayRef> {
-        let def = schema.columns.iter().find(|c| !c.hidden && Some(&c.name) == name.as_ref())?;
+        let def = schema.declared().find(|c| Some(&c.name) == name.as_ref())?;
         columns.iter().find(|(id, _)| *id == def.id).map(|(_, array)| array)
     };
     let wrong = |what: String| Err(Error::new(Code::IncorrectData, format!("Incorrect data: {what}.")));

@@ -86,11 +86,7 @@ impl Ids {
         if !wanted || !possible {
             return Ok(None);
         }
-        let before = || {
-            to.completing
-                .iter()
-                .flat_map(|front| front.columns.iter().filter(|c| !c.hidden).map(move |c| (front.id, c)))
-        };
+        let before = || to.completing.iter().flat_map(|front| front.declared().map(move |c| (front.id, c)));
         // The first table that has a column fills it.
         let mut filled = BTreeSet::new();
         let fills_otherwise = |(_, c): &(TableId, &ColumnDef)| {

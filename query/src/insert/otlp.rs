@@ -5,21 +5,26 @@
 
 use super::arrival;
 use super::complete::Completer;
+use super::storable::Storable;
 use super::views::{Followers, are_followed, weigh, with_rows_of_views};
 use super::write::stored;
-use crate::ddl::{inputs, key_reads};
+use crate::ddl::{fallible_terms_of_ttl, inputs, key_reads, terms_of_ttl};
 use crate::engine::Engine;
 use crate::engine::execute::server_env;
 use crate::exec::{Ending, QueryEnv};
-use arrow::array::BooleanArray;
+use crate::sql::display::format_expr;
+use arrow::array::{BooleanArray, BooleanBufferBuilder};
 use arrow::buffer::BooleanBuffer;
 use async_trait::async_trait;
 use olly_types::batch::Batch;
 use olly_types::command::Section;
-use olly_types::port::{CatalogView, Completed, Derive, InsertPipeline, Violation, WriteBlock};
+use olly_types::error::tried;
+use olly_types::port::{CatalogView, Cause, Completed, Derive, InsertPipeline, Violation, WriteBlock};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, TableId, limits};
 use std::collections::HashMap;
+use std::collections::hash_map::Entry;
+use std::ops::Range;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 
@@ -89,10 +94,11 @@ fn settle_trace_times(catalog: &dyn CatalogView, block: &mut WriteBlock) -> Vec<
     usual.iter().map(|view| view.id).collect()
 }
 
-/// The section's table, if it has constraints, columns that the section has not, or other keys than it has.
+/// The section's table, if it has constraints, a TTL that may fail, columns that the section has not, or other keys than it has.
 fn altered_table(catalog: &dyn CatalogView, section: &Section) -> Option<Arc<TableSchema>> {
     let table = catalog.table_by_id(section.table)?;
-    let has_checks = table.constraints.iter().any(|c| !c.assume);
+    let has_checks = table.constraints.iter().any(|c| !c.assume)
+        || fallible_terms_of_ttl(&table).is_ok_and(|terms| !terms.is_empty());
     let has_more = table.stored_columns().count() != section.batch.columns.len();
     (has_checks || has_more || !keys_of_other_zones(&table).is_empty()).then_some(table)
 }
@@ -112,7 +118,7 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
     let (mut completers, mut violations) = (HashMap::new(), Vec::new());
     for block in &mut blocks {
         let room = limits::REQUEST_BODY_BYTES.saturating_sub(block.bytes) / block.sections.len().max(1) as u64;
-        // The section before, where a CHECK kept rows out of it.
+        // The section before, where rows were kept out of it.
         let mut left: Option<Section> = None;
         for section in &mut block.sections {
             if let Some(left) = left.take() {
@@ -130,24 +136,37 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
             section.batch.columns.retain(|c| !stale.contains(&c.id));
             // All sections of a table's version have the same columns.
             let is_missing = |c: &ColumnDef| section.batch.column(c.id).is_none();
-            let of_missing = || Completer::computing(env, Arc::clone(&table), is_missing).ok();
-            let completer = completers.entry((table.id, table.version)).or_insert_with(of_missing);
-            let whole = completer.as_ref().and_then(|c| Completion::of(env, c, &section.batch).ok());
-            let completion = match whole.filter(|c| c.added.memory_bytes() <= room) {
+            let (completer, storable) = match completers.entry((table.id, table.version)) {
+                Entry::Occupied(known) => &*known.into_mut(),
+                Entry::Vacant(new) => {
+                    let completer = Completer::computing(env, Arc::clone(&table), is_missing).ok();
+                    &*new.insert((completer, Storable::of(env, &table)?))
+                }
+            };
+            let whole = |batch: &Batch| Completion::of(env, completer.as_ref()?, Some(storable), batch).ok();
+            let (mut completion, mut violated) = (whole(&section.batch), Vec::new());
+            if completion.is_none()
+                && let Some(failed) = take_failing(env, &table, storable, &mut section.batch)?
+            {
+                violated.push(failed);
+                completion = whole(&section.batch);
+            }
+            let completion = match completion.filter(|c| c.added.memory_bytes() <= room) {
                 Some(whole) => whole,
                 // A sender does not repeat what is refused. Without the columns the rows are as those from before they were added:
                 // who reads one that fails gets the error.
                 None => {
                     let numbers = table.numbered.into_iter().chain(table.fold.as_ref().map(|fold| fold.arrival));
-                    let (read, kept) = (read_by_checks(&table), stale.into_iter().chain(numbers).collect::<Vec<_>>());
+                    let (read, kept) =
+                        (read_by_checks(&table, &[]), stale.into_iter().chain(numbers).collect::<Vec<_>>());
                     let is_needed = |c: &ColumnDef| read.contains(&c.id) || kept.contains(&c.id);
                     let checks = Completer::computing(env, Arc::clone(&table), is_needed)?;
-                    let mut checked = Completion::of(env, &checks, &section.batch)?;
+                    let mut checked = Completion::of(env, &checks, None, &section.batch)?;
                     checked.added.columns.retain(|c| kept.contains(&c.id));
                     checked
                 }
             };
-            let violated = completion.apply(&mut section.batch)?;
+            violated.extend(completion.apply(&mut section.batch)?);
             left = (!violated.is_empty()).then(|| section.clone());
             violations.extend(violated);
         }
@@ -157,10 +176,66 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
     Ok(Completed { blocks, violations })
 }
 
-/// The columns that a table's constraints need, also by way of the defaults of others.
-fn read_by_checks(table: &TableSchema) -> Vec<ColumnId> {
+/// The columns that a table's constraints and some other expressions need, also by way of the defaults of others.
+fn read_by_checks(table: &TableSchema, others: &[String]) -> Vec<ColumnId> {
     let checks = table.constraints.iter().filter(|c| !c.assume).map(|c| &*c.expression);
-    inputs(table, checks.collect()).iter().map(|c| c.id).collect()
+    inputs(table, checks.chain(others.iter().map(String::as_str)).collect()).iter().map(|c| c.id).collect()
+}
+
+/// Takes the rows out of a batch for which a constraint or a TTL of its table cannot be computed. An error names no row, so they are
+/// found by halves. What fails without any rows is not their fault, and takes none.
+fn take_failing(
+    env: &Arc<QueryEnv>,
+    table: &Arc<TableSchema>,
+    storable: &Storable,
+    batch: &mut Batch,
+) -> Result<Option<Violation>> {
+    let read = read_by_checks(table, &terms_of_ttl(table)?.iter().map(format_expr).collect::<Vec<_>>());
+    let checks = tried(Completer::computing(env, Arc::clone(table), |c| read.contains(&c.id)))?;
+    let Some(checks) = checks else { return Ok(None) };
+    let all = checks.read_of(batch, &storable.read_by_ttl())?;
+    let compute = |rows: &Range<usize>| {
+        let mut arrays: Vec<_> = all.iter().map(|a| Some(a.as_ref()?.slice(rows.start, rows.len()))).collect();
+        checks.missing_of(env, batch, (rows.len(), &mut arrays), &mut |_, _| {})?;
+        storable.check_ttl(rows.len(), &arrays)
+    };
+    if tried(compute(&(0..0)))?.is_none() {
+        return Ok(None);
+    }
+    let (mut kept, mut first) = (BooleanBufferBuilder::new(batch.rows), None);
+    let mut open = Vec::from_iter(Some(0..batch.rows));
+    while let Some(rows) = open.pop() {
+        env.cancel.check()?;
+        match compute(&rows) {
+            Ok(()) => kept.append_n(rows.len(), true),
+            Err(e) if e.is_cut_short() => return Err(e),
+            Err(e) if rows.len() <= 1 => {
+                kept.append_n(rows.len(), false);
+                first.get_or_insert(e.message);
+            }
+            Err(_) => {
+                let middle = rows.start.midpoint(rows.end);
+                open.extend([middle..rows.end, rows.start..middle]);
+            }
+        }
+    }
+    let Some(error) = first else { return Ok(None) };
+    let before = batch.rows;
+    keep(batch, kept.finish())?;
+    Ok(Some(Violation {
+        table: Arc::clone(&table.name),
+        cause: Cause::Error(error),
+        rows: (before - batch.rows) as u64,
+    }))
+}
+
+fn keep(batch: &mut Batch, rows: BooleanBuffer) -> Result<()> {
+    batch.rows = rows.count_set_bits();
+    let rows = BooleanArray::new(rows, None);
+    for column in &mut batch.columns {
+        column.array = arrow::compute::filter(&column.array, &rows).map_err(crate::expr::internal)?;
+    }
+    Ok(())
 }
 
 /// What a table makes of a batch.
@@ -172,21 +247,23 @@ struct Completion {
 }
 
 impl Completion {
-    fn of(env: &QueryEnv, completer: &Completer, batch: &Batch) -> Result<Completion> {
+    fn of(env: &QueryEnv, completer: &Completer, storable: Option<&Storable>, batch: &Batch) -> Result<Completion> {
         let table = &completer.schema;
         let (mut kept, mut violations) = (BooleanBuffer::new_set(batch.rows), Vec::new());
-        let mut added = completer.missing_of(env, batch, &mut |constraint, holds| {
+        let mut arrays = completer.read_of(batch, &storable.map(Storable::read_by_ttl).unwrap_or_default())?;
+        let mut added = completer.missing_of(env, batch, (batch.rows, &mut arrays), &mut |constraint, holds| {
             let before = kept.count_set_bits();
             kept &= holds;
             let rows = (before - kept.count_set_bits()) as u64;
             if rows > 0 {
                 violations.push(Violation {
                     table: Arc::clone(&table.name),
-                    constraint: constraint.name.clone(),
+                    cause: Cause::Check(constraint.name.clone()),
                     rows,
                 });
             }
         })?;
+        storable.map_or(Ok(()), |storable| storable.check_ttl(batch.rows, &arrays))?;
         if table.fold.is_some() {
             arrival::stamp(table, &mut added, arrival::numbers(env.shared.clock.now(), batch.rows))?;
         }
@@ -196,11 +273,7 @@ impl Completion {
     fn apply(self, batch: &mut Batch) -> Result<Vec<Violation>> {
         batch.columns.extend(self.added.columns);
         if !self.violations.is_empty() {
-            batch.rows = self.kept.count_set_bits();
-            let kept = BooleanArray::new(self.kept, None);
-            for column in &mut batch.columns {
-                column.array = arrow::compute::filter(&column.array, &kept).map_err(crate::expr::internal)?;
-            }
+            keep(batch, self.kept)?;
         }
         Ok(self.violations)
     }

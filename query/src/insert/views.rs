@@ -350,7 +350,7 @@ pub(super) fn way_to_rows(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Wa
         if !env.shared.catalog.views_of(&front.database, &front.name).is_empty() {
             // They read the rows as that table takes them.
             let is_kept = |c: &ColumnDef| target.column_named(&c.name).is_some_and(|own| own.ty == c.ty);
-            if !front.stored_columns().filter(|c| !c.hidden).all(is_kept) {
+            if !front.declared_stored().all(is_kept) {
                 let what = format!("a view of {}, which has other columns than its table,", front.table_ref());
                 return Err(Error::unsupported(what));
             }
@@ -373,7 +373,7 @@ pub(super) fn way_to_rows(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Wa
                 .is_some_and(|own| (&own.ty, &own.default) == (&c.ty, &c.default) && !ends(c, own))
         };
         let checks_more = front.constraints.iter().any(|c| !c.assume && !next.constraints.contains(c));
-        if checks_more || !front.columns.iter().filter(|c| !c.hidden).all(is_alike) {
+        if checks_more || !front.declared().all(is_alike) {
             completing.push(Arc::clone(front));
         }
     }

@@ -76,6 +76,11 @@ pub struct TableElements {
 }
 
 impl TableElements {
+    /// How many there are, without the key.
+    pub fn count(&self) -> usize {
+        self.columns.len() + self.indexes.len() + self.projections.len() + self.constraints.len()
+    }
+
     /// The key of the columns that say PRIMARY KEY, if some do: `(a, b)`, but `tuple(a)`.
     pub fn marked_key(&self) -> Option<Expr> {
         let marked = self.columns.iter().filter(|c| c.primary_key);
@@ -190,11 +195,28 @@ pub struct Storage {
     pub primary_key: Option<Expr>,
     /// `tuple()` for `ORDER BY ()`.
     pub order_by: Option<Expr>,
-    /// Places of the parts of `order_by` that descend.
-    pub descending: Vec<usize>,
+    pub descending: Descending,
     pub sample_by: Option<Expr>,
     pub ttl: Vec<TtlElement>,
     pub settings: Vec<SettingChange>,
+}
+
+/// The parts of a sorting key that descend.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Descending {
+    pub places: Vec<usize>,
+    /// One DESC is written behind all of the key: `a DESC`, `(a, b) DESC`.
+    pub whole: bool,
+}
+
+impl Descending {
+    /// The parts of the key, where each has a direction of its own: `(a DESC, b)`.
+    pub fn directed_parts<'k>(&self, key: &'k Expr) -> Option<&'k [Expr]> {
+        match &key.kind {
+            ExprKind::Function(f) if !self.whole && !self.places.is_empty() => Some(f.args.as_slice()),
+            _ => None,
+        }
+    }
 }
 
 #[derive(Debug, Clone, PartialEq)]

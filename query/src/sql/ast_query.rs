@@ -196,6 +196,28 @@ pub struct SampleRatio {
     pub denominator: Option<String>,
 }
 
+impl SampleRatio {
+    /// Its numerator and its denominator as whole numbers, not reduced; None where they are too large, or it is no number.
+    pub fn fraction(&self) -> Option<(u128, u128)> {
+        let (over, under) = fraction_of(&self.numerator)?;
+        let (by_over, by_under) = self.denominator.as_deref().map_or(Some((1, 1)), fraction_of)?;
+        Some((over.checked_mul(by_under)?, under.checked_mul(by_over).filter(|under| *under > 0)?))
+    }
+}
+
+/// The same of one number's text: `0.1`, `1e-3`.
+fn fraction_of(text: &str) -> Option<(u128, u128)> {
+    let (digits, exponent) = match text.split_once(['e', 'E']) {
+        Some((digits, exponent)) => (digits, exponent.parse::<i32>().ok()?),
+        None => (text, 0),
+    };
+    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+    let digits: u128 = format!("{whole}{fraction}").parse().ok()?;
+    let exponent = exponent.checked_sub(i32::try_from(fraction.len()).ok()?)?;
+    let power = 10u128.checked_pow(exponent.unsigned_abs())?;
+    Some(if exponent < 0 { (digits, power) } else { (digits.checked_mul(power)?, 1) })
+}
+
 #[derive(Debug, Clone, PartialEq)]
 pub struct Join {
     pub global: bool,

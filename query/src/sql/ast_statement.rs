@@ -50,6 +50,22 @@ impl Statement {
         clauses.push(&self.settings);
         clauses
     }
+
+    /// As ClickHouse writes it back: an INSERT has the SETTINGS of its queries among its own.
+    pub fn with_repeated_settings(mut self) -> Statement {
+        let StatementKind::Insert(insert) = &mut self.kind else { return self };
+        let Insert { settings, source, through, .. } = &mut **insert;
+        let query = match source {
+            InsertSource::Query(query) => Some(&*query),
+            _ => through.as_ref().map(|through| &through.0),
+        };
+        for change in query.into_iter().flat_map(settings_of_each).flatten() {
+            if settings.iter().all(|own| own.name != change.name) {
+                settings.push(change.clone());
+            }
+        }
+        self
+    }
 }
 
 /// The SETTINGS of the queries of a UNION, in the order written; not of those of a UNION in it.
@@ -355,4 +371,20 @@ pub struct System {
     pub target: Option<TableName>,
     /// Whether `IF EXISTS` follows that name.
     pub if_exists: bool,
+}
+
+impl ExplainKind {
+    /// As ClickHouse writes it.
+    pub fn words(self) -> &'static str {
+        match self {
+            ExplainKind::Ast => "EXPLAIN AST",
+            ExplainKind::Syntax => "EXPLAIN SYNTAX",
+            ExplainKind::QueryTree => "EXPLAIN QUERY TREE",
+            ExplainKind::Plan => "EXPLAIN",
+            ExplainKind::Pipeline => "EXPLAIN PIPELINE",
+            ExplainKind::Estimate => "EXPLAIN ESTIMATE",
+            ExplainKind::TableOverride => "EXPLAIN TABLE OVERRIDE",
+            ExplainKind::CurrentTransaction => "EXPLAIN CURRENT TRANSACTION",
+        }
+    }
 }

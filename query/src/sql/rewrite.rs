@@ -306,6 +306,11 @@ fn alias_names(e: &Expr, names: &mut Vec<String>) {
 
 /// The table that a materialized view's query begins with: that of FROM, of a subquery there, or of what WITH gives a name.
 pub fn first_table(query: &Query) -> Option<&TableName> {
+    way_to_first_table(query, &mut |_| ())
+}
+
+/// The same; `passed` gets each SELECT on the way to it.
+pub fn way_to_first_table<'q>(query: &'q Query, passed: &mut dyn FnMut(&Select)) -> Option<&'q TableName> {
     let mut ctes: Vec<(&str, &Query)> = Vec::new();
     let mut at = query;
     // Each step goes into a query that is part of the one before.
@@ -317,6 +322,7 @@ pub fn first_table(query: &Query) -> Option<&TableName> {
                 continue;
             }
         };
+        passed(select);
         for item in &select.with {
             if let WithItem::Cte { name, query, .. } = item {
                 ctes.push((&name.value, query));

@@ -7,5 +7,4 @@ SELECT arrayUnion(arrayMap(x -> toDateTime64(x, 3, 'UTC'), range(8))) AS a, arra
 SELECT arrayUnion(arrayMap(x -> toIPv6(toIPv4(x)), range(8))) AS a;
 SELECT toString(arrayUnion(arrayMap(x -> CAST(x AS Time), range(8)))) AS a, toString(arrayUnion(arrayMap(x -> toIntervalDay(x), range(8)))) AS b;
 SELECT arraySymmetricDifference(CAST(['a', 'b', 'c', 'd'] AS Array(Enum8('a' = 0, 'b' = 1, 'c' = -2, 'd' = 3))), []) AS a;
--- ours: the order of a set of Int128
 SELECT arrayUnion([toInt128(1)], [toInt128(3)]);

@@ -26,7 +26,6 @@ SETTINGS bool_true_representation = 'yes', bool_false_representation = 'no';
 SELECT visibleWidth([toDateTime(0, 'UTC')]), groupConcat([toDateTime(0, 'UTC')]) SETTINGS date_time_output_format = 'iso';
 SELECT addDate(toDate('2024-01-31'), toIntervalDay(nullIf(number, 1))), subDate(toDate('2024-01-31'), toIntervalDay(nullIf(number, 1))) FROM numbers(2);
 SELECT groupArrayMovingSum(2)(toDecimal128(number, 2)) FROM numbers(3);
--- ours: moving sums and means of Int128
 SELECT groupArrayMovingSum(2)(toInt128(number)) FROM numbers(3);
 CREATE TABLE folded (k UInt8, a AggregateFunction(any, Map(LowCardinality(String), String)), b AggregateFunction(groupUniqArrayArray, Array(LowCardinality(String))),
     c AggregateFunction(max, LowCardinality(String))) ENGINE = AggregatingMergeTree ORDER BY k;

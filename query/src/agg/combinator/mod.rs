@@ -313,11 +313,7 @@ impl Combined {
         let mut states = self.create(parameters, &t.seen)?;
         if t.skips {
             let empty = if t.null_result && result.is_nullable() { Empty::Null } else { Empty::Own };
-            let conditional = match &**self {
-                Combined::With(c, inner) if c.name == distinct::DISTINCT.name => inner.ends_with(rows::IF.name),
-                own => own.ends_with(rows::IF.name),
-            };
-            states = Marked::skipping(states, conditional, empty);
+            states = Marked::skipping(states, self.ends_with(rows::IF.name), empty);
         }
         let repeats = match &**self {
             Combined::Plain(base) if types.len() == 1 => base.repeats,

@@ -119,9 +119,13 @@ pub fn resolve(name: &str, parameters: Vec<Value>, types: &[Type]) -> Result<Res
 
 /// [`resolve`] for a call in a query: -IfOrNull at the end is -OrNullIf, so that it is NULL where no row meets the condition, and an
 /// array is empty. Not so of those that skip NULLs and keep their type (`countIfOrNull` is 0), of lists of quantiles, of other results that
-/// cannot be NULL, before another suffix, or in `arrayReduce`.
+/// cannot be NULL, before another suffix, or in `arrayReduce`. Likewise -IfDistinct at the end is -DistinctIf.
 pub fn resolve_call(name: &str, parameters: Vec<Value>, types: &[Type]) -> Result<Resolved> {
     let written = resolve(name, parameters, types)?;
+    // A condition alone would leave nothing to be distinct.
+    if let Some(rest) = name.strip_suffix("IfDistinct").filter(|_| types.len() > 1) {
+        return resolve(&format!("{rest}DistinctIf"), written.parameters, types);
+    }
     // The function inside of all suffixes decides.
     let base = written.function.base();
     let is_plain = base.nulls == AggregateNulls::SkipPlain || written.function.counts() || base.name == "nothingUInt64";

@@ -297,11 +297,7 @@ pub fn checked(ty: &Type) -> Result<Type> {
             simple(name)?;
             let result = resolve(name, call.parameters()?, std::slice::from_ref(&inner))?.result;
             if held(&result) != held(&inner) {
-                let text = format!(
-                    "Incompatible data types between aggregate function '{function}' which returns {result} and column \
-                     storage type {inner}"
-                );
-                return Err(Error::new(Code::BadArguments, text));
+                return Err(incompatible(function, &result, &inner));
             }
             Type::SimpleAggregateFunction(StateOf::new(name, &call.parameters()?, &[]).call(), Arc::new(inner))
         }
@@ -313,6 +309,22 @@ pub fn checked(ty: &Type) -> Result<Type> {
         }
         t => t.clone(),
     })
+}
+
+/// Error 36 for a SimpleAggregateFunction with LowCardinality inside of its values, which no aggregate gives. Stored types may have it.
+pub fn holds_its_results(ty: &Type) -> Result<()> {
+    let Type::SimpleAggregateFunction(function, inner) = ty else { return Ok(()) };
+    if inner.base().is_or_holds(|part| matches!(part, Type::LowCardinality(_))) {
+        return Err(incompatible(function, &inner.without_inner_dictionaries(), inner));
+    }
+    Ok(())
+}
+
+fn incompatible(function: &str, result: &Type, stored: &Type) -> Error {
+    let text = format!(
+        "Incompatible data types between aggregate function '{function}' which returns {result} and column storage type {stored}"
+    );
+    Error::new(Code::BadArguments, text)
 }
 
 /// The aggregate that makes one value of several in a column of this type, for tables that merge rows; None for types that do

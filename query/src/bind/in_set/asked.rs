@@ -3,7 +3,7 @@
 //! Invariant: a SELECT asks a query once for all left sides that need its rows in the same types, however often it names or writes it. So they have the same
 //! members, also where these are random, or the first of rows that tie.
 
-use super::kinds::{array_depth, is_numeric, is_time, is_whole, numbers_differ, same_moments};
+use super::kinds::{array_depth, is_numeric, is_time, is_whole, numbers_differ, same_moments, widened};
 use super::{Binder, Scope, listed, set_type};
 use crate::bind::subquery::subquery_outer;
 use crate::bind::tuple_or_null::is_tuple_or_null;
@@ -21,6 +21,14 @@ pub(crate) enum Members {
     Table,
     /// A table of engine Set.
     Set,
+}
+
+/// How the IN is written.
+#[derive(Clone, Copy)]
+pub(super) struct Question {
+    pub negated: bool,
+    /// It is of a stored text, which may rely on the left side being cut to the members' type.
+    pub is_stored: bool,
 }
 
 /// A set that was made of a query.
@@ -42,12 +50,12 @@ impl Binder<'_> {
         &self,
         left: Expr,
         parts: &[ast::Ident],
-        negated: bool,
+        question: Question,
         s: &mut Scope<'q>,
     ) -> Result<Expr> {
         // Only by its whole name is it the same table for all who insert.
         if self.reads_sets && parts.len() == 2 && self.is_set_table(parts, s) {
-            return crate::engine::execute::with_binder(self.env, |b| b.in_table(left, parts, negated, s));
+            return crate::engine::execute::with_binder(self.env, |b| b.in_table(left, parts, question, s));
         }
         let (query, is_set) = (table_query(parts), self.is_set_table(parts, s));
         let name = if let ([name], false) = (parts, s.is_earlier) { Some(name.value.as_str()) } else { None };
@@ -63,7 +71,7 @@ impl Binder<'_> {
         self.members.set(true);
         let bound = if is_set { self.for_lookup(members) } else { members() };
         self.members.set(false);
-        self.in_query(left, (&query, bound?), negated, if is_set { Members::Set } else { Members::Table }, s)
+        self.in_query(left, (&query, bound?), question, if is_set { Members::Set } else { Members::Table }, s)
     }
 
     /// `left IN (query)`, where the query is bound.
@@ -71,18 +79,18 @@ impl Binder<'_> {
         &self,
         left: Expr,
         (query, bound): (&ast::Query, Bound),
-        negated: bool,
+        question: Question,
         of: Members,
         s: &mut Scope<'_>,
     ) -> Result<Expr> {
         let is_set = of == Members::Set;
         // What nobody runs has no members.
         let meaning = if self.is_idle.get() { None } else { self.meaning_beside(query, &subquery_outer(s), &s.lets) };
-        let Some(meaning) = meaning else { return self.set_of_query(left, bound, negated, is_set, &mut Vec::new()) };
+        let Some(meaning) = meaning else { return self.set_of_query(left, bound, question, is_set, &mut Vec::new()) };
         let known = s.members.entry((meaning, of)).or_default();
         let before = known.len();
         let must_be_known = before > 0 && !s.is_stored && is_random(&bound);
-        let found = self.set_of_query(left, bound, negated, is_set, known)?;
+        let found = self.set_of_query(left, bound, question, is_set, known)?;
         if must_be_known && known.len() > before {
             return Err(Error::unsupported("a random subquery behind several IN that need it in different types"));
         }
@@ -94,7 +102,7 @@ impl Binder<'_> {
         &self,
         left: Expr,
         mut bound: Bound,
-        negated: bool,
+        question: Question,
         is_set: bool,
         known: &mut Vec<Asked>,
     ) -> Result<Expr> {
@@ -109,8 +117,9 @@ impl Binder<'_> {
         if is_tuple_or_null(&left.ty) && bound.columns.len() > 1 {
             // NULL is no row of several columns.
             let call = |name: &str, args| call_named(name, args, &self.env.context);
-            let found = self.set_of_query(call("assumeNotNull", vec![left.clone()])?, bound, negated, is_set, known)?;
-            return call("if", vec![call("isNull", vec![left])?, listed::of_null(&[], negated), found]);
+            let found =
+                self.set_of_query(call("assumeNotNull", vec![left.clone()])?, bound, question, is_set, known)?;
+            return call("if", vec![call("isNull", vec![left])?, listed::of_null(&[], question.negated), found]);
         }
         if let (Type::Tuple(parts), [only]) = (left.ty.base(), bound.columns.as_slice())
             && parts.len() > 1
@@ -131,7 +140,7 @@ impl Binder<'_> {
             }
             (positions, bound) = self.nulls_apart(positions, bound)?;
         }
-        let found = self.subquery_set(bound, positions, apart, negated, is_set, known)?;
+        let found = self.subquery_set(bound, positions, apart, question, is_set, known)?;
         if dictionary && !matches!(found.ty, Type::LowCardinality(_)) {
             let ty = Type::low_cardinality(found.ty.clone());
             return coerce(found, &ty, &self.env.context);
@@ -144,7 +153,7 @@ impl Binder<'_> {
         bound: Bound,
         positions: Vec<Expr>,
         apart: Vec<Type>,
-        negated: bool,
+        question: Question,
         is_set: bool,
         known: &mut Vec<Asked>,
     ) -> Result<Expr> {
@@ -156,7 +165,8 @@ impl Binder<'_> {
         let mut converted = false;
         let mut args = Vec::with_capacity(types.len());
         for (p, t) in positions.iter().zip(&types) {
-            let (l, r) = (set_type(&p.ty), set_type(t));
+            let l = set_type(&p.ty);
+            let r = if l.is_compound() { widened(&set_type(t), &l) } else { set_type(t) };
             if l == r || l == Type::Nothing {
                 want.push(r);
             } else if same_moments(&l, &r) || r == Type::Nothing {
@@ -188,8 +198,17 @@ impl Binder<'_> {
                     continue;
                 }
                 let call = |name: &str, args| call_named(name, args, &self.env.context);
-                let name = Expr::literal(Value::bytes(r.to_string()), Type::String);
-                let mut cast = call("accurateCastOrNull", vec![value.clone(), name])?;
+                let name = Expr::literal(Value::bytes(crate::time::naming_server_zone(&r).to_string()), Type::String);
+                if matches!((&l, &r), (Type::Time(Some(_)), Type::Time(None))) && !question.is_stored {
+                    return Err(Error::new(
+                        Code::CannotConvertType,
+                        format!("Cannot convert {l} to {r} in IN section"),
+                    ));
+                }
+                // An array or a map cannot be NULL for what does not fit: that is an error.
+                let may_fail = l.is_compound() && !r.can_be_nullable() && !question.is_stored;
+                let conversion = if may_fail { "accurateCast" } else { "accurateCastOrNull" };
+                let mut cast = call(conversion, vec![value.clone(), name])?;
                 if matches!(l, Type::DateTime64(..)) && is_numeric(&r) {
                     // A time with a fraction of a second is no number of a set.
                     let whole = call("equals", vec![call("toStartOfSecond", vec![value.clone()])?, value])?;
@@ -211,10 +230,10 @@ impl Binder<'_> {
                 set
             }
         };
-        let found = self.in_expr(args, set, negated)?;
+        let found = self.in_expr(args, set, question.negated)?;
         let ([left], true) = (positions.as_slice(), converted) else { return Ok(found) };
         let call = |name: &str, args| call_named(name, args, &self.env.context);
-        let none = Expr::literal(Value::UInt(u64::from(negated)), Type::UInt8);
+        let none = Expr::literal(Value::UInt(u64::from(question.negated)), Type::UInt8);
         let found = call("ifNull", vec![found, none])?;
         if !left.ty.is_nullable() {
             return Ok(found);

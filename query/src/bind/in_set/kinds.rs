@@ -68,3 +68,19 @@ pub(super) fn numbers_differ(a: &Type, b: &Type) -> bool {
         _ => false,
     }
 }
+
+/// The type of members with Date32 for Date and UInt8 for Bool where what is `sought` has these: CAST of what holds them would
+/// make a member of a value that is none.
+pub(super) fn widened(members: &Type, sought: &Type) -> Type {
+    match (members, sought.base()) {
+        (Type::Date, wider @ Type::Date32) | (Type::Bool, wider @ Type::UInt8) => wider.clone(),
+        (Type::Nullable(own), other) => Type::nullable(widened(own, other)),
+        (Type::Array(own), Type::Array(other)) => Type::array(widened(own, other)),
+        (Type::Map(key, own), Type::Map(wanted, other)) => Type::map(widened(key, wanted), widened(own, other)),
+        (Type::Tuple(own), Type::Tuple(other)) if own.len() == other.len() => {
+            let pairs = own.iter().zip(other.iter());
+            Type::Tuple(pairs.map(|((name, own), (_, other))| (name.clone(), widened(own, other))).collect())
+        }
+        _ => members.clone(),
+    }
+}

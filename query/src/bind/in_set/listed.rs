@@ -3,7 +3,7 @@
 use super::array_depth;
 use crate::bind::tuple_or_null::is_tuple_or_null;
 use crate::expr::Expr;
-use olly_types::{Type, Value};
+use olly_types::{Code, Error, Result, Type, Value};
 
 /// The members for a left side of this type, and the type of each; None of what is no constant.
 pub(super) fn members(left: &Type, right: &Expr) -> Option<(Vec<Value>, Vec<Type>)> {
@@ -27,6 +27,17 @@ pub(super) fn members(left: &Type, right: &Expr) -> Option<(Vec<Value>, Vec<Type
         }
         _ => (vec![value.clone()], vec![ty.clone()]),
     })
+}
+
+/// Error 53 for a Time among members of Time64, which would be cut to its seconds.
+pub(super) fn check_times(left: &Type, members: &[Type]) -> Result<()> {
+    if *left.base() == Type::Time(None) && members.iter().any(|ty| matches!(ty.base(), Type::Time(Some(_)))) {
+        return Err(Error::new(
+            Code::TypeMismatch,
+            "Type mismatch in IN or VALUES section. Expected: Time. Got: Time64",
+        ));
+    }
+    Ok(())
 }
 
 /// The answer for NULL where that is a value (`transform_null_in`).

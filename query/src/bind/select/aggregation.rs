@@ -19,6 +19,8 @@ use std::sync::Arc;
 
 /// Whether GROUP BY constants gives nothing for no rows.
 const OF_CONSTANTS: &str = "empty_result_for_aggregation_by_constant_keys_on_empty_set";
+/// Whether no aggregation gives anything for them, not even one without keys.
+const OF_ANY_KEYS: &str = "empty_result_for_aggregation_by_empty_set";
 
 impl Binder<'_> {
     /// `deltaSumTimestamp` counts on the rows of a part being in the order of their times. Where those of a table are spread over
@@ -193,12 +195,17 @@ impl Binder<'_> {
             totals = Some(self.totals_of(&group, &aggs, &behind_totals, clauses)?);
         }
         let merged: Vec<ColId> = states.iter().map(|c| c.id).collect();
-        let GroupBy { mut keys, sets: all_sets, .. } = group;
+        let GroupBy { mut keys, sets: mut all_sets, .. } = group;
         let of_rows = keys.iter_mut().map(|(_, key)| key).chain(aggs.iter_mut().flat_map(|(_, call)| &mut call.args));
         plan = self.share_random(plan, of_rows.collect(), Vec::new(), &[]);
         let most = Limited::Groups.by(&self.settings())?.filter(|_| !keys.is_empty());
         if most.is_some() && all_sets.as_ref().is_some_and(|sets| !sets.of_rows) {
             return Err(Error::unsupported("setting max_rows_to_group_by with GROUPING SETS"));
+        }
+        if let Some(sets) = all_sets.as_mut().filter(|_| !aggs.is_empty()) {
+            let is_constant = !keys.is_empty() && keys.iter().all(|(_, key)| key.as_literal().is_some());
+            sets.of_rows |= self.settings().bool_or(OF_ANY_KEYS, false)?
+                || is_constant && self.settings().bool_or(OF_CONSTANTS, true)?;
         }
         plan = Plan::Aggregate { input: plan.into(), keys, aggs, sets: all_sets, states, most };
         let add = |plan: Plan, totals: &Option<Totals>| match totals {
@@ -236,9 +243,7 @@ impl Binder<'_> {
         if constant && aggregated && s.named_constants.is_empty() && !settings.bool_or(OF_CONSTANTS, true)? {
             (group.keys, constant) = (Vec::new(), false);
         }
-        if group.keys.is_empty()
-            && (constant || aggregated && settings.bool_or("empty_result_for_aggregation_by_empty_set", false)?)
-        {
+        if group.keys.is_empty() && (constant || aggregated && settings.bool_or(OF_ANY_KEYS, false)?) {
             group.keys.push((Col { id: self.fresh(), ty: Type::UInt8 }, Expr::literal(Value::UInt(0), Type::UInt8)));
         }
         Ok(())
@@ -265,10 +270,11 @@ impl Binder<'_> {
             totals.join(other)?;
         }
         let mut others = BTreeSet::new();
-        for source in s.sources.iter().filter(|source| source.totals.is_none()) {
-            others.extend(source.columns.iter().filter_map(|c| match c.target {
+        for (t, source) in s.sources.iter().enumerate().filter(|(_, source)| source.totals.is_none()) {
+            others.extend(source.columns.iter().enumerate().filter_map(|(at, c)| match c.target {
                 Target::Column(id) => Some(id),
-                _ => None,
+                // What was computed below the join, unless USING has converted it.
+                _ => s.changed.get(&(t, at)).filter(|e| e.ty == c.ty)?.as_column(),
             }));
             others.extend(
                 source.scan.iter().flat_map(|scan| scan.borrow().columns.iter().map(|c| c.0).collect::<Vec<_>>()),

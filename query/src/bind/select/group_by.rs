@@ -108,7 +108,9 @@ impl Binder<'_> {
         };
         s.forbid = None;
         let of_rows = !matches!(written.kind, ast::GroupByKind::GroupingSets(_));
-        if let Some(sets) = sets {
+        // One set is a plain GROUP BY, which has totals, unless its keys are to be Nullable.
+        let is_plain = group.totals && !of_rows && !self.settings().bool_or("group_by_use_nulls", false)?;
+        if let Some(sets) = sets.filter(|sets| !is_plain || sets.len() > 1) {
             self.grouping_sets(sets, of_rows, &mut group, s)?;
         }
         s.grouped = Some(group.grouped(group.all));

@@ -73,7 +73,8 @@ impl Binder<'_> {
         };
         let bound = self.expr(e, s).map_err(|e| if e.code == Code::UnknownIdentifier { wrong() } else { e })?;
         let rows = |n: u64| usize::try_from(n).unwrap_or(usize::MAX);
-        match bound.as_literal() {
+        // Stored views may count by the number that a time or an Enum is carried as.
+        match bound.as_literal().filter(|_| bound.ty.base().is_number() || s.is_stored) {
             Some(Value::UInt(n)) => Ok(Count::First(rows(*n))),
             Some(Value::Int(n)) if *n >= 0 => Ok(Count::First(rows(n.unsigned_abs()))),
             Some(Value::Int(n)) => Ok(Count::Last(rows(n.unsigned_abs()))),

@@ -137,6 +137,12 @@ impl Binder<'_> {
         // Functions of blocks in the list see the sorted rows.
         s.read_block = s.read_block.filter(|_| sel.order_by.is_none() || s.has_groups);
         let mut items = self.list(sel, &replaced, &mut s)?;
+        if group.all {
+            // Calls of arrayJoin outside of windows stand in keys, also where folding has left nothing of these.
+            let mut late = super::grouping::made_of_groups(&s);
+            late.extend(&s.joined_for_windows);
+            s.joined_for_groups.extend(s.pending.iter().map(|(id, ..)| *id).filter(|id| !late.contains(id)));
+        }
         if self.sets_of_all(&items, &mut group, &mut s)? {
             items = self.list(sel, &replaced, &mut s)?;
         }

@@ -3,24 +3,47 @@
 use crate::bind::parameter::literal_of;
 use crate::bind::{Binder, call_named, cast};
 use crate::expr::Expr;
+use crate::sql::ast;
 use crate::sql::display::write_literal;
 use olly_types::error::tried;
 use olly_types::text::{DateTimeInput, TextOptions, parse_value};
 use olly_types::{Code, Error, Result, Type, Value};
 
+/// Where the constants are written, which decides what they may lose.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Written {
+    /// In rows of the format Values, which are converted as by CAST.
+    InFormat,
+    /// In a text of the catalog, which may rely on times, texts and the parts of arrays being cut.
+    Stored,
+    InQuery,
+}
+
+impl Written {
+    pub(super) fn of(f: &ast::FunctionCall) -> Written {
+        if f.form.is_stored() { Written::Stored } else { Written::InQuery }
+    }
+}
+
 impl Binder<'_> {
-    /// A constant as a value of a column, which numbers must be without loss where they are `exact`.
-    pub(super) fn value_of(&self, e: Expr, ty: &Type, exact: bool) -> Result<Value> {
-        let context = &self.env.context;
+    /// A constant as a value of a column.
+    pub(super) fn value_of(&self, e: Expr, ty: &Type, written: Written) -> Result<Value> {
+        let (context, exact) = (&self.env.context, written != Written::InFormat);
         let Some(value) = e.as_literal().cloned() else { return Err(Error::new(Code::LogicalError, "no constant")) };
         if e.ty == *ty {
             return Ok(value);
         }
-        if exact && let Some(whole) = self.by_parts(&value, e.ty.base(), ty.base())? {
+        if exact && let Some(whole) = self.by_parts(&value, e.ty.base(), ty.base(), written)? {
             return Ok(whole);
         }
         if exact && let Some(ticks) = ticks_of(&value, e.ty.base(), ty.base()) {
             return Ok(Value::Int(ticks));
+        }
+        if written == Written::InQuery
+            && !value.is_null()
+            && let Some(whole) = self.whole(&value, e.ty.base(), ty.base())?
+        {
+            return Ok(whole);
         }
         let bad = |code, text: String| Error::new(code, text);
         let converted = match (&value, ty.base()) {
@@ -57,8 +80,7 @@ impl Binder<'_> {
                 let name = Expr::literal(Value::bytes(to.to_string()), Type::String);
                 let number = call_named("accurateCastOrNull", vec![e, name], context)?;
                 if number.as_literal() == Some(&Value::Null) {
-                    let text = format!("Cannot convert value {value:?}: it cannot be represented as {ty}");
-                    return Err(bad(Code::ArgumentOutOfBound, text));
+                    return Err(no_room(&value, ty));
                 }
                 number
             }
@@ -70,19 +92,48 @@ impl Binder<'_> {
         }
     }
 
-    /// An array, tuple or map as another one; tuples by their places. None of other values, and of arrays of numbers, which CAST
+    /// A value of a type that counts in whole steps, made as a member of a list behind IN is. None where there is no such rule.
+    ///
+    /// # Errors
+    /// 69 or 407 where CAST would cut or wrap it, 53 for what is of another kind.
+    fn whole(&self, value: &Value, from: &Type, to: &Type) -> Result<Option<Value>> {
+        let has_rule = match from {
+            // Those that have room are ticks by now.
+            _ if matches!(to, Type::DateTime64(..)) && (from.is_integer() || from.is_decimal()) => {
+                return Err(Error::new(Code::DecimalOverflow, format!("Decimal math overflow: no value of {to}")));
+            }
+            _ if !is_whole(to) => false,
+            _ if from.decimal_digits().is_some() => {
+                let text = format!("Type mismatch in IN or VALUES section. Expected: {to}. Got: {from}");
+                return Err(Error::new(Code::TypeMismatch, text));
+            }
+            // ClickHouse reads a text into 64 bits, where it wraps.
+            Type::String => to.is_integer() && !matches!(to, Type::Int64 | Type::UInt64),
+            _ => from.is_number() || from.is_wide_integer() || from.is_enum() || from.is_temporal(),
+        };
+        if !has_rule {
+            return Ok(None);
+        }
+        // CAST takes a large number of days for seconds.
+        let is_kept = |own: &Value| *to != Type::Date32 || !from.is_integer() || own.as_i128() == value.as_i128();
+        self.member(value.clone(), from, to)?.filter(is_kept).ok_or_else(|| no_room(value, to)).map(Some)
+    }
+
+    /// An array, tuple or map as another one; tuples by their places. None of other values, and of arrays of numbers that CAST
     /// converts alike and at once.
-    fn by_parts(&self, value: &Value, from: &Type, to: &Type) -> Result<Option<Value>> {
+    fn by_parts(&self, value: &Value, from: &Type, to: &Type, written: Written) -> Result<Option<Value>> {
+        let part = |value: &Value, from: &Type, to: &Type| self.part_as(value, from, to, written);
+        let is_cast = |to: &Type| to.is_number() && !(written == Written::InQuery && is_whole(to));
         Ok(Some(match (value, from, to) {
-            (Value::Array(items), Type::Array(own), Type::Array(to)) if !own.is_number() || !to.is_number() => {
-                Value::Array(items.iter().map(|item| self.part_as(item, own, to)).collect::<Result<_>>()?)
+            (Value::Array(items), Type::Array(own), Type::Array(to)) if !own.is_number() || !is_cast(to) => {
+                Value::Array(items.iter().map(|item| part(item, own, to)).collect::<Result<_>>()?)
             }
             (Value::Tuple(items), Type::Tuple(own), Type::Tuple(to)) if own.len() == to.len() => {
                 let parts = items.iter().zip(own.iter().zip(to.iter()));
-                Value::Tuple(parts.map(|(item, ((_, a), (_, b)))| self.part_as(item, a, b)).collect::<Result<_>>()?)
+                Value::Tuple(parts.map(|(item, ((_, a), (_, b)))| part(item, a, b)).collect::<Result<_>>()?)
             }
             (Value::Map(pairs), Type::Map(own_key, own), Type::Map(key, to)) => {
-                let pairs = pairs.iter().map(|(k, v)| Ok((self.part_as(k, own_key, key)?, self.part_as(v, own, to)?)));
+                let pairs = pairs.iter().map(|(k, v)| Ok((part(k, own_key, key)?, part(v, own, to)?)));
                 Value::Map(pairs.collect::<Result<_>>()?)
             }
             _ => return Ok(None),
@@ -90,7 +141,7 @@ impl Binder<'_> {
     }
 
     /// A value inside of another. There days, seconds and members of an Enum are no more than their numbers.
-    fn part_as(&self, value: &Value, from: &Type, to: &Type) -> Result<Value> {
+    fn part_as(&self, value: &Value, from: &Type, to: &Type, written: Written) -> Result<Value> {
         self.env.cancel.check()?;
         if value.is_null() && !to.is_nullable() {
             return Err(Error::new(Code::ArgumentOutOfBound, format!("NULL cannot be represented as {to}")));
@@ -101,15 +152,29 @@ impl Binder<'_> {
             Value::Int(_) if is_number => Type::Int64,
             _ => from.clone(),
         };
-        self.value_of(Expr::literal(value.clone(), seen), to, true).or_else(|error| {
-            if error.code == Code::ArgumentOutOfBound && to.is_nullable() && to.base().is_number() {
+        self.value_of(Expr::literal(value.clone(), seen), to, written).or_else(|error| {
+            let may_be_null = to.is_nullable() && (to.base().is_number() || is_whole(to.base()));
+            if error.code == Code::ArgumentOutOfBound && may_be_null {
                 return Ok(Value::Null);
+            }
+            if written == Written::InQuery {
+                return Err(error);
             }
             // ClickHouse refuses it, but stored views may have what CAST takes.
             let converted = cast(Expr::literal(value.clone(), from.clone()), to, &self.env.context);
             converted.ok().and_then(|e| e.as_literal().cloned()).ok_or(error)
         })
     }
+}
+
+/// Integers of any width, days and seconds.
+fn is_whole(ty: &Type) -> bool {
+    let is_time = matches!(ty, Type::Date | Type::Date32 | Type::DateTime(_));
+    is_time || ty.is_wide_integer() || ty.is_integer() && *ty != Type::Bool
+}
+
+fn no_room(value: &Value, ty: &Type) -> Error {
+    Error::new(Code::ArgumentOutOfBound, format!("Cannot convert value {value:?}: it cannot be represented as {ty}"))
 }
 
 /// Seconds as a DateTime64, also beyond the years 0 to 9999, where CAST ends. None of other types, and where there is no room.

@@ -104,7 +104,7 @@ impl Columns<'_> {
 
     /// Fails with the error that a value of the column gives in the other type. `all`: also what rows from before it are read with.
     fn convertible(&self, column: &ColumnDef, ty: &Type, all: bool) -> Result<()> {
-        let all = all || !crate::ddl::older_rows::is_young(self.table, column);
+        let all = all || !self.table.is_young(column);
         crate::ddl::tenants::for_each_tenant(&Arc::new(self.env.as_of_server()?), self.table, |env| {
             // Expired values are back once their TTL is removed.
             let bound = with_binder(env, |b| b.unhidden(|| b.in_other_type(self.table, column.id, ty, all)))?;

@@ -3,6 +3,7 @@
 use super::ast_statement::{identifier, texts};
 use super::syntax::{is_missing, items_of};
 use crate::sql::ast::*;
+use crate::sql::display::format_ratio;
 use crate::sql::walk::first_select;
 use olly_types::Result;
 
@@ -77,41 +78,47 @@ pub fn tree(s: &Statement, graph: bool) -> Result<String> {
 pub fn union(q: &Query) -> Node {
     // What a UNION's first query has WITH, the others have too.
     let with: &[WithItem] = if let Query::Set(chain) = q { &first_select(&chain.first).with } else { &[] };
-    node("SelectWithUnionQuery", vec![node("ExpressionList", members(q, with))])
+    united(members(q, with))
 }
 
-/// The queries of a UNION; EXCEPT and INTERSECT take what stands before them as one.
+const UNION: &str = "SelectWithUnionQuery";
+
+/// The UNION of these queries, unless they are one already.
+fn united(mut queries: Vec<Node>) -> Node {
+    let is_alone = queries.len() == 1;
+    let whole = queries.pop_if(|only| is_alone && only.label == UNION);
+    whole.unwrap_or_else(|| node(UNION, vec![node("ExpressionList", queries)]))
+}
+
+/// The queries of a UNION ALL. UNION DISTINCT, EXCEPT and INTERSECT take what stands before them as one.
 fn members(q: &Query, with: &[WithItem]) -> Vec<Node> {
     let chain = match q {
         Query::Select(s) => return vec![select(s, with)],
         Query::Set(chain) => chain,
     };
-    let mut out = members(&chain.first, with);
+    let operand = |q: &Query| match q {
+        Query::Set(inner) if !inner.intersects() => vec![united(members(q, with))],
+        _ => members(q, with),
+    };
+    let mut out = if chain.intersects() { operand(&chain.first) } else { members(&chain.first, with) };
     for (operator, q) in &chain.rest {
         match operator {
-            SetOperator::Union | SetOperator::UnionAll | SetOperator::UnionDistinct => out.extend(members(q, with)),
-            SetOperator::Intersect | SetOperator::IntersectAll | SetOperator::IntersectDistinct => {
-                out.extend(members(q, with));
-                out = vec![node("SelectIntersectExceptQuery", out)];
+            SetOperator::Union | SetOperator::UnionAll => out.extend(members(q, with)),
+            SetOperator::UnionDistinct => {
+                let taken_apart = |one: Node| match one.label == UNION {
+                    true => one.children.into_iter().flat_map(|list| list.children).collect::<Vec<_>>(),
+                    false => vec![one],
+                };
+                out = vec![united(out.into_iter().chain(members(q, with)).flat_map(taken_apart).collect())];
             }
             _ => {
-                let before = node("SelectWithUnionQuery", vec![node("ExpressionList", std::mem::take(&mut out))]);
-                let mut both = vec![before];
-                let mut behind = members(q, with);
-                if behind.len() > 1 || matches!(q, Query::Set(c) if !intersects(c)) {
-                    behind = vec![node("SelectWithUnionQuery", vec![node("ExpressionList", behind)])];
-                }
-                both.append(&mut behind);
-                out.push(node("SelectIntersectExceptQuery", both));
+                let mut both = if chain.intersects() { out } else { vec![united(out)] };
+                both.extend(operand(q));
+                out = vec![node("SelectIntersectExceptQuery", both)];
             }
         }
     }
     out
-}
-
-fn intersects(c: &SetChain) -> bool {
-    let intersect = [SetOperator::Intersect, SetOperator::IntersectAll, SetOperator::IntersectDistinct];
-    c.rest.iter().all(|(op, _)| intersect.contains(op))
 }
 
 /// `with`: what the query has of the first one of its UNION.
@@ -153,7 +160,7 @@ fn select(s: &Select, with: &[WithItem]) -> Node {
     if let Some(by) = &s.limit_by {
         parts.extend(by.offset.as_ref().map(expr));
         parts.push(expr(&by.limit));
-        parts.extend(by.by.as_ref().map(|by| list(by)));
+        parts.push(list(by.by.as_deref().unwrap_or_default()));
     }
     parts.extend([&s.offset, &s.limit].into_iter().flatten().map(expr));
     parts.extend(s.range.iter().flat_map(|range| [&range.after, &range.until]).flatten().map(expr));
@@ -227,10 +234,7 @@ pub fn table(t: &TableExpr) -> Node {
     if !t.column_aliases.is_empty() {
         parts.push(node("ExpressionList", t.column_aliases.iter().map(identifier).collect()));
     }
-    let ratio = |r: &SampleRatio| match &r.denominator {
-        Some(by) => node(format!("SampleRatio {} / {by}", r.numerator), Vec::new()),
-        None => node(format!("SampleRatio {}", r.numerator), Vec::new()),
-    };
+    let ratio = |r: &SampleRatio| leaf(format!("SampleRatio {}", format_ratio(r)));
     if let Some(sample) = &t.sample {
         parts.push(ratio(&sample.ratio));
         parts.extend(sample.offset.as_ref().map(ratio));

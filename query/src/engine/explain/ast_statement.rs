@@ -29,10 +29,15 @@ pub fn tree(kind: &StatementKind) -> Result<Node> {
             let names = r.pairs.iter().flat_map(|(a, b)| [a, b]);
             node("Rename", names.flat_map(|n| if database { vec![identifier(&n.name)] } else { path(n) }).collect())
         }
-        StatementKind::Alter(a) => {
-            let commands = node("ExpressionList", a.commands.iter().map(command).collect());
-            named("AlterQuery", &a.name, "", vec![commands])
-        }
+        StatementKind::Alter(a) => match a.commands.as_slice() {
+            [AlterCommand::AddIndex { index: i, .. }] if a.of_index => {
+                named("CreateIndexQuery", &a.name, "", vec![identifier(&i.name), index(i)])
+            }
+            [AlterCommand::DropIndex { name, .. }] if a.of_index => {
+                named("DropIndexQuery", &a.name, "", vec![identifier(name)])
+            }
+            all => named("AlterQuery", &a.name, "", vec![node("ExpressionList", all.iter().map(command).collect())]),
+        },
         StatementKind::CommentDatabase { name, comment, .. } => {
             let own = node("AlterCommand MODIFY_DATABASE_COMMENT", vec![texts(comment)]);
             node(format!("AlterQuery {} ", name.value), vec![node("ExpressionList", vec![own]), identifier(name)])
@@ -76,7 +81,7 @@ pub fn tree(kind: &StatementKind) -> Result<Node> {
                 parts.push(leaf("Set"));
             }
             parts.push(tree(&e.statement.kind)?);
-            node(format!("Explain {}", explained(e.kind)), parts)
+            node(format!("Explain {}", e.kind.words()), parts)
         }
         StatementKind::Kill(k) => {
             let filter = expr(&k.filter);
@@ -106,20 +111,6 @@ pub fn tree(kind: &StatementKind) -> Result<Node> {
             node(format!("CreateSQLFunctionQuery {}", f.name.value), vec![identifier(&f.name), expr(&f.body)])
         }
     })
-}
-
-/// What kind of EXPLAIN, as ClickHouse writes it.
-fn explained(kind: ExplainKind) -> &'static str {
-    match kind {
-        ExplainKind::Ast => "EXPLAIN AST",
-        ExplainKind::Syntax => "EXPLAIN SYNTAX",
-        ExplainKind::QueryTree => "EXPLAIN QUERY TREE",
-        ExplainKind::Plan => "EXPLAIN",
-        ExplainKind::Pipeline => "EXPLAIN PIPELINE",
-        ExplainKind::Estimate => "EXPLAIN ESTIMATE",
-        ExplainKind::TableOverride => "EXPLAIN TABLE OVERRIDE",
-        ExplainKind::CurrentTransaction => "EXPLAIN CURRENT TRANSACTION",
-    }
 }
 
 pub fn identifier(name: &Ident) -> Node {
@@ -201,12 +192,13 @@ fn create_table(c: &CreateTable) -> Node {
         parenthesized: false,
     });
     parts.extend(storage_definition(&c.storage, elements.and_then(|e| e.primary_key.as_ref()).or(marked.as_ref())));
-    match &c.source {
-        CreateSource::Query { query, .. } => parts.push(union(query)),
-        CreateSource::Function(f) => parts.push(call(f, None)),
-        CreateSource::Table { .. } | CreateSource::None => {}
-    }
-    parts.extend(c.comment.as_deref().map(texts));
+    let comment = c.comment.as_deref().map(texts);
+    let last = match &c.source {
+        CreateSource::Query { query, .. } => [comment, Some(union(query))],
+        CreateSource::Function(f) => [Some(call(f, None)), comment],
+        CreateSource::Table { .. } | CreateSource::None => [comment, None],
+    };
+    parts.extend(last.into_iter().flatten());
     node(created(c.attach, &c.name), parts)
 }
 
@@ -218,8 +210,8 @@ fn create_view(c: &CreateView) -> Node {
     if !c.column_names.is_empty() {
         parts.push(node("ExpressionList", c.column_names.iter().map(identifier).collect()));
     }
-    parts.push(union(&c.query));
     parts.extend(c.comment.as_deref().map(texts));
+    parts.push(union(&c.query));
     if c.materialized && (c.to.is_some() || c.storage != Storage::default()) {
         parts.push(node("ViewTargets", storage_definition(&c.storage, None).into_iter().collect()));
     }
@@ -309,8 +301,9 @@ fn engine(name: &str, args: &[Expr]) -> Node {
 fn storage_definition(s: &Storage, key: Option<&Expr>) -> Option<Node> {
     let mut parts = Vec::new();
     parts.extend(s.engine.as_ref().map(|e| engine(&e.name, e.args.as_deref().unwrap_or_default())));
-    let keys = [s.partition_by.as_ref(), s.primary_key.as_ref().or(key), s.order_by.as_ref(), s.sample_by.as_ref()];
-    parts.extend(keys.into_iter().flatten().map(expr));
+    parts.extend([s.partition_by.as_ref(), s.primary_key.as_ref().or(key)].into_iter().flatten().map(expr));
+    parts.extend(s.order_by.as_ref().map(|key| sorting_key(key, &s.descending)));
+    parts.extend(s.sample_by.as_ref().map(expr));
     if !s.ttl.is_empty() {
         parts.push(ttl(&s.ttl));
     }
@@ -318,6 +311,15 @@ fn storage_definition(s: &Storage, key: Option<&Expr>) -> Option<Node> {
         parts.push(leaf("Set"));
     }
     (!parts.is_empty()).then(|| node("Storage definition", parts))
+}
+
+fn sorting_key(key: &Expr, descending: &Descending) -> Node {
+    let directed = |e: &Expr| node("StorageOrderByElement", vec![expr(e)]);
+    match descending.directed_parts(key) {
+        Some(parts) => node("Function tuple", vec![node("ExpressionList", parts.iter().map(directed).collect())]),
+        None if descending.whole => directed(key),
+        None => expr(key),
+    }
 }
 
 pub fn ttl(elements: &[TtlElement]) -> Node {

@@ -1,4 +1,4 @@
-//! ALTER TABLE and the clauses that mutations share, written back.
+//! ALTER TABLE and the clauses that mutations share, written back. Blanks that seem too many are ClickHouse's.
 
 use super::*;
 
@@ -61,7 +61,7 @@ impl Writer {
 
     pub(super) fn position(&mut self, p: &Option<ColumnPosition>) {
         match p {
-            Some(ColumnPosition::First) => self.push(" FIRST"),
+            Some(ColumnPosition::First) => self.push(" FIRST "),
             Some(ColumnPosition::After(c)) => {
                 self.push(" AFTER ");
                 self.column_name(c);
@@ -117,7 +117,7 @@ impl Writer {
             self.push(if s.verb == "ADD" { "IF NOT EXISTS " } else { "IF EXISTS " });
         }
         if s.columns.is_empty() {
-            self.push("ALL");
+            self.push(" ALL");
         }
         self.list(&s.columns, |w, c| w.ident(c));
         if !s.kinds.is_empty() {
@@ -152,9 +152,9 @@ impl Writer {
             }
             AddEnumValues { if_exists, column, members } => {
                 self.modify_column(*if_exists, column);
-                self.push(" ADD ENUM VALUES (");
+                self.push(" ADD ENUM VALUES ( ");
                 self.list(members, |w, e| w.expr(e, false));
-                self.push(")");
+                self.push(" ) ");
             }
             ModifyColumnSetting { if_exists, column, settings } => {
                 self.modify_column(*if_exists, column);

@@ -182,40 +182,40 @@ impl Writer {
     pub(super) fn table_elements(&mut self, e: &TableElements, storage: &Storage) {
         // Beside another key, which is an error, the marks of columns stay where they are.
         let keeps_marks = e.primary_key.is_some() || storage.primary_key.is_some();
-        let total = e.columns.len() + e.indexes.len() + e.projections.len() + e.constraints.len();
-        if total == 0 {
-            return;
+        if e.count() > 0 {
+            self.line();
+            self.block(|w| w.elements(e, keeps_marks));
         }
-        self.line();
+    }
+
+    pub(super) fn elements(&mut self, e: &TableElements, keeps_marks: bool) {
         let mut written = 0;
         let mut separate = |w: &mut Self| {
             written += 1;
-            if written < total {
+            if written < e.count() {
                 w.push(",");
                 w.line();
             }
         };
-        self.block(|w| {
-            for c in &e.columns {
-                w.column(&ColumnDef { primary_key: c.primary_key && keeps_marks, ..c.clone() });
-                separate(w);
-            }
-            for i in &e.indexes {
-                w.push("INDEX ");
-                w.index(i);
-                separate(w);
-            }
-            for c in &e.constraints {
-                w.push("CONSTRAINT ");
-                w.constraint(c);
-                separate(w);
-            }
-            for p in &e.projections {
-                w.push("PROJECTION ");
-                w.projection(p);
-                separate(w);
-            }
-        });
+        for c in &e.columns {
+            self.column(&ColumnDef { primary_key: c.primary_key && keeps_marks, ..c.clone() });
+            separate(self);
+        }
+        for i in &e.indexes {
+            self.push("INDEX ");
+            self.index(i);
+            separate(self);
+        }
+        for c in &e.constraints {
+            self.push("CONSTRAINT ");
+            self.constraint(c);
+            separate(self);
+        }
+        for p in &e.projections {
+            self.push("PROJECTION ");
+            self.projection(p);
+            separate(self);
+        }
     }
 
     pub(super) fn column(&mut self, c: &ColumnDef) {
@@ -382,11 +382,11 @@ impl Writer {
             self.line();
             self.engine(e);
         }
-        let none: &[usize] = &[];
+        let none = &Descending::default();
         for (word, e, descending) in [
             ("PARTITION BY ", &s.partition_by, none),
             ("PRIMARY KEY ", &s.primary_key, none),
-            ("ORDER BY ", &s.order_by, s.descending.as_slice()),
+            ("ORDER BY ", &s.order_by, &s.descending),
             ("SAMPLE BY ", &s.sample_by, none),
         ] {
             if let Some(e) = e {
@@ -407,24 +407,16 @@ impl Writer {
         }
     }
 
-    /// `descending`: places of the parts that do.
-    pub(super) fn sorting_key(&mut self, key: &Expr, descending: &[usize]) {
-        let parts = match &key.kind {
-            // `(a, b) DESC` stays as it is written; a key whose parts have directions is a call.
-            ExprKind::Function(f) if f.name == "tuple" && !descending.is_empty() && !f.form.is_operator() => &f.args,
-            _ => {
-                self.bare(key);
-                if !descending.is_empty() {
-                    self.push(" DESC");
-                }
-                return;
-            }
+    pub(super) fn sorting_key(&mut self, key: &Expr, descending: &Descending) {
+        let Some(parts) = descending.directed_parts(key) else {
+            self.bare(key);
+            return self.push(if descending.whole { " DESC" } else { "" });
         };
         self.push("tuple(");
         for (place, part) in parts.iter().enumerate() {
             self.push(if place > 0 { ", " } else { "" });
             self.bare(part);
-            self.push(if descending.contains(&place) { " DESC" } else { "" });
+            self.push(if descending.places.contains(&place) { " DESC" } else { "" });
         }
         self.push(")");
     }

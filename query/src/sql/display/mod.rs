@@ -56,10 +56,34 @@ pub fn format_projection(q: &Query) -> String {
     w.out
 }
 
-/// A sorting key; `descending`: places of the parts that do.
-pub fn format_sorting_key(key: &Expr, descending: &[usize]) -> String {
+/// A sorting key with its directions.
+pub fn format_sorting_key(key: &Expr, descending: &Descending) -> String {
     let mut w = Writer::new(false);
     w.sorting_key(key, descending);
+    w.out
+}
+
+/// A ratio of SAMPLE in whole numbers: `0.1` is `1 / 10`.
+pub fn format_ratio(r: &SampleRatio) -> String {
+    match (r.fraction(), &r.denominator) {
+        (Some((over, 1)), _) => over.to_string(),
+        (Some((over, under)), _) => format!("{over} / {under}"),
+        (None, Some(under)) => format!("{} / {under}", r.numerator),
+        (None, None) => r.numerator.clone(),
+    }
+}
+
+/// `name = value, …`
+pub(super) fn format_settings(list: &[SettingChange]) -> String {
+    let mut w = Writer::new(false);
+    w.settings_list(list);
+    w.out
+}
+
+/// What stands in the parentheses behind a table's name, without these.
+pub fn format_elements(e: &TableElements) -> String {
+    let mut w = Writer::new(false);
+    w.elements(e, false);
     w.out
 }
 

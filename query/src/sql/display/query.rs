@@ -439,10 +439,10 @@ impl Writer {
         if let Some(s) = &t.sample {
             self.line();
             self.push("SAMPLE ");
-            self.ratio(&s.ratio);
+            self.push(&format_ratio(&s.ratio));
             if let Some(o) = &s.offset {
                 self.push(" OFFSET ");
-                self.ratio(o);
+                self.push(&format_ratio(o));
             }
         }
     }
@@ -479,22 +479,6 @@ impl Writer {
             self.push(".");
         }
         self.ident(&name.name);
-    }
-
-    /// A decimal fraction is written as a ratio: `0.1` is `1 / 10`.
-    fn ratio(&mut self, r: &SampleRatio) {
-        let text = match (r.numerator.split_once('.'), &r.denominator) {
-            (Some((whole, fraction)), None)
-                if fraction.len() < 18 && (whole.to_string() + fraction).bytes().all(|c| c.is_ascii_digit()) =>
-            {
-                let digits = format!("{whole}{fraction}");
-                let digits = digits.trim_start_matches('0');
-                format!("{} / 1{}", if digits.is_empty() { "0" } else { digits }, "0".repeat(fraction.len()))
-            }
-            (_, Some(d)) => format!("{} / {d}", r.numerator),
-            _ => r.numerator.clone(),
-        };
-        self.push(&text);
     }
 
     pub(super) fn settings_list(&mut self, list: &[SettingChange]) {

@@ -304,17 +304,7 @@ impl Writer {
     }
 
     fn explain(&mut self, e: &Explain) {
-        self.push("EXPLAIN");
-        self.push(match e.kind {
-            ExplainKind::Ast => " AST",
-            ExplainKind::Syntax => " SYNTAX",
-            ExplainKind::QueryTree => " QUERY TREE",
-            ExplainKind::Plan => "",
-            ExplainKind::Pipeline => " PIPELINE",
-            ExplainKind::Estimate => " ESTIMATE",
-            ExplainKind::TableOverride => " TABLE OVERRIDE",
-            ExplainKind::CurrentTransaction => " CURRENT TRANSACTION",
-        });
+        self.push(e.kind.words());
         if !e.settings.is_empty() {
             self.push(" ");
             self.settings_list(&e.settings);

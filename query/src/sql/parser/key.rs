@@ -5,8 +5,8 @@ use super::*;
 const DIRECTIONS: [&str; 4] = ["ASC", "ASCENDING", "DESC", "DESCENDING"];
 
 impl Parser<'_> {
-    /// An expression, `()` being the empty tuple, and the places of its parts that descend.
-    pub(super) fn sorting_key(&mut self) -> Parsed<(Expr, Vec<usize>)> {
+    /// An expression, `()` being the empty tuple, and its parts that descend.
+    pub(super) fn sorting_key(&mut self) -> Parsed<(Expr, Descending)> {
         // ClickHouse prints a key with directions as `tuple(a, b DESC)`.
         let called = self.at_words("tuple") && self.directions_follow(1);
         if !called && !self.directions_follow(0) {
@@ -16,7 +16,8 @@ impl Parser<'_> {
                 ExprKind::Function(f) if f.name == "tuple" => f.args.len(),
                 _ => 1,
             };
-            return Ok((key, if descends { (0..parts).collect() } else { Vec::new() }));
+            let places = if descends { (0..parts).collect() } else { Vec::new() };
+            return Ok((key, Descending { places, whole: descends }));
         }
         let start = self.span();
         if called {
@@ -26,7 +27,7 @@ impl Parser<'_> {
         let directed = self.comma_list(|p| p.directed())?;
         self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
         let places = directed.iter().enumerate().filter(|(_, (_, descends))| *descends);
-        let descending = places.map(|(place, _)| place).collect();
+        let descending = Descending { places: places.map(|(place, _)| place).collect(), whole: false };
         let parts = directed.into_iter().map(|(part, _)| part).collect();
         let span = self.span_from(start);
         let mut key = self.op("tuple", parts, span)?;

@@ -87,10 +87,19 @@ impl Parser<'_> {
     /// `(EXPLAIN …)`: a query of its lines.
     fn explained(&mut self) -> Parsed<Query> {
         let start = self.span();
-        self.nested(|p| p.explain())?;
+        let (explain, below) = self.measured(|p| p.nested(|p| p.explain()))?;
         let span = self.span_from(start);
-        let text = self.sql.get(span.start as usize..span.end as usize).unwrap_or_default().to_vec();
-        let call = FunctionCall::new("viewExplain", vec![self.literal(Literal::String(text), span)?]);
+        let StatementKind::Query(query) = explain.statement.kind else {
+            let text = "EXPLAIN inside subquery supports only SELECT queries";
+            return self.fail(SyntaxErrorKind::Clauses(Code::BadArguments), text);
+        };
+        let settings = crate::sql::display::format_settings(&explain.settings);
+        let args = vec![
+            self.literal(Literal::String(explain.kind.words().as_bytes().to_vec()), span)?,
+            self.literal(Literal::String(settings.into_bytes()), span)?,
+            self.node(ExprKind::Subquery(Box::new(query)), span, below)?,
+        ];
+        let call = FunctionCall::new("viewExplain", args);
         let from = From::only(TableExpr::bare(TableExprKind::Function(call), span));
         Ok(Query::Select(Select::all_of(from, span)))
     }
@@ -433,13 +442,16 @@ impl Parser<'_> {
     }
 
     pub(super) fn order_by(&mut self) -> Parsed<OrderBy> {
-        if self.at_words("ALL")
-            && !matches!(self.peek_at(1).kind, TokenKind::Dot | TokenKind::LParen | TokenKind::Comma)
-        {
+        if self.at_words("ALL") && !matches!(self.peek_at(1).kind, TokenKind::Dot | TokenKind::LParen) {
+            let start = self.pos;
             self.advance();
             let descending = self.direction();
             let nulls = self.nulls_order()?;
-            return Ok(OrderBy::All { descending, nulls });
+            if !self.at(TokenKind::Comma) {
+                return Ok(OrderBy::All { descending, nulls });
+            }
+            // Beside other keys it is a column's name.
+            self.pos = start;
         }
         let items = self.comma_list(|p| p.order_item())?;
         let mut interpolate = None;

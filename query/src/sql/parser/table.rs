@@ -212,7 +212,7 @@ impl Parser<'_> {
                 let rows = self.comma_list(|p| p.expr())?;
                 self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
                 let span = self.span_from(start);
-                let rows = TableExprKind::Function(table_call("SQLStandardValues".into(), rows, Vec::new()));
+                let rows = TableExprKind::Function(self.table_call("SQLStandardValues".into(), rows, Vec::new()));
                 let from = From::only(TableExpr::bare(rows, span));
                 Ok(TableExprKind::Subquery(Query::Select(Select::all_of(from, span))))
             }
@@ -269,12 +269,13 @@ impl Parser<'_> {
     pub(super) fn table_function(&mut self) -> Parsed<FunctionCall> {
         let name = self.ident()?.value;
         if name.eq_ignore_ascii_case("viewIfPermitted") {
-            return Ok(table_call("viewIfPermitted".into(), self.query_or_else()?, Vec::new()));
+            let args = self.query_or_else()?;
+            return Ok(self.table_call("viewIfPermitted".into(), args, Vec::new()));
         }
         if self.at_query_behind(&name) {
             let name = if name.eq_ignore_ascii_case("view") { "view".into() } else { name };
             let query = self.parenthesized_subquery()?;
-            return Ok(table_call(name, vec![query], Vec::new()));
+            return Ok(self.table_call(name, vec![query], Vec::new()));
         }
         self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
         let mut args = Vec::new();
@@ -291,7 +292,12 @@ impl Parser<'_> {
                 self.expect(TokenKind::Comma, "Comma")?;
             }
         }
-        Ok(table_call(name, args, settings))
+        Ok(self.table_call(name, args, settings))
+    }
+
+    fn table_call(&self, name: std::string::String, args: Vec<Expr>, settings: Vec<SettingChange>) -> FunctionCall {
+        let form = if self.options.stored { CallForm::Stored } else { CallForm::Call };
+        FunctionCall { settings, form, ..FunctionCall::new(name, args) }
     }
 
     /// `(query ELSE function(…))`: the arguments of `viewIfPermitted`.
@@ -307,8 +313,4 @@ impl Parser<'_> {
         self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
         Ok(vec![query, other])
     }
-}
-
-fn table_call(name: std::string::String, args: Vec<Expr>, settings: Vec<SettingChange>) -> FunctionCall {
-    FunctionCall { settings, ..FunctionCall::new(name, args) }
 }

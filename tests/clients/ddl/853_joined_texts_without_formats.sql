@@ -1,0 +1,5 @@
+-- groupConcat passes over the settings of formats, also for the values that a suffix takes out of others.
+SELECT groupConcatArray([true, false]) AS a, groupConcatForEach([true]) AS b, groupConcatMap(map(1, true)) AS c, groupConcatTuple((true, 1)) AS d SETTINGS bool_true_representation = 'Y';
+SELECT groupConcatArray(',')([number = 1, NULL]) AS a, groupConcatArray([(number = 1, toDateTime(number, 'UTC'))]) AS b, groupConcatArray([toLowCardinality(number)]) AS c FROM numbers(3) SETTINGS bool_true_representation = 'Y', date_time_output_format = 'iso', allow_suspicious_low_cardinality_types = 1;
+SELECT groupConcatArray([toDateTime64(number, 6, 'UTC')]) AS a, groupConcatArray([toDecimal32(1.5, 3)]) AS b FROM numbers(2) SETTINGS date_time_64_output_format_cut_trailing_zeros_align_to_groups_of_thousands = 1, output_format_decimal_trailing_zeros = 1;
+SELECT toTypeName(groupConcatArrayState([number = 1]) AS s) AS a, finalizeAggregation(s) AS b FROM numbers(2) SETTINGS bool_true_representation = 'Y';

@@ -1,0 +1,26 @@
+-- An ALIAS column, or the DEFAULT of rows from before their column, is drawn once for each row of its table, however often a join repeats it.
+CREATE TABLE t (k Int32, r UInt64 ALIAS rand64(), q UInt64 ALIAS rand64(), p UInt64 ALIAS bitNot(r), a Array(UInt64) ALIAS [r, p], n Int32 ALIAS k + 1) ENGINE = MergeTree ORDER BY k;
+INSERT INTO t VALUES (1), (2);
+SELECT a.r = b.r FROM t AS a JOIN t AS b USING k;
+SELECT uniqExact(r), count() FROM t CROSS JOIN numbers(5) AS n;
+SELECT uniqExact(r), count() FROM numbers(5) AS n CROSS JOIN t;
+SELECT uniqExact(r), count() FROM t ARRAY JOIN [1, 2, 3] AS i;
+SELECT uniqExact(r), countIf(i = r), countIf(i = p) FROM t ARRAY JOIN a AS i;
+SELECT uniqExact(a), count() FROM t ARRAY JOIN a;
+SELECT uniqExact(a.r), uniqExact(b.r) FROM t AS a LEFT JOIN t AS b ON a.k * 0 = b.k * 0;
+SELECT uniqExact(a.r), uniqExact(b.r) FROM t AS a RIGHT JOIN t AS b ON a.k * 0 = b.k * 0;
+SELECT uniqExact(a.r), uniqExact(b.r), uniqExact(c.r), uniqExactArray([a.r, b.r, c.r]) FROM t AS a, t AS b, t AS c;
+SELECT min(a.r = a.q), min(a.p = bitNot(a.r)), min(b.r = b.q), min(b.p = bitNot(b.r)) FROM t AS a, t AS b;
+SELECT min(a.p = bitNot(a.r)), min(b.p = bitNot(b.r)) FROM t AS a FULL JOIN t AS b ON a.k = b.k;
+SELECT a.k, b.n FROM t AS a JOIN t AS b ON a.n = b.k PREWHERE a.k > 0 WHERE a.r != b.r;
+SELECT count() FROM t AS a JOIN t AS b USING r;
+CREATE TABLE m (k Int32, r UInt64 ALIAS rand64()) ENGINE = Memory;
+INSERT INTO m VALUES (1), (2);
+SELECT uniqExact(a.r), uniqExact(b.r), max(a.r = b.r) FROM m AS a, m AS b;
+CREATE TABLE y (k Int32) ENGINE = ReplacingMergeTree ORDER BY k;
+INSERT INTO y VALUES (1), (4);
+ALTER TABLE y ADD COLUMN id UUID DEFAULT generateUUIDv4();
+SELECT uniqExact(id), count() FROM y CROSS JOIN numbers(5) AS n;
+SELECT uniqExact(id), count() FROM y FINAL CROSS JOIN numbers(5) AS n WHERE k = 4;
+SELECT uniqExact(id), count() FROM y ARRAY JOIN [1, 2, 3] AS i;
+SELECT k, i FROM y ARRAY JOIN [1, 2] AS i PREWHERE k > 1 ORDER BY i;

@@ -1,0 +1,28 @@
+-- A source that names no database reads the one that its dictionary is in now.
+CREATE DATABASE ddl_from;
+CREATE DATABASE ddl_to;
+CREATE TABLE ddl_from.s (k UInt64, v String) ENGINE = Memory;
+CREATE TABLE ddl_to.s (k UInt64, v String) ENGINE = Memory;
+INSERT INTO ddl_from.s VALUES (1, 'from');
+INSERT INTO ddl_to.s VALUES (1, 'to');
+CREATE DICTIONARY ddl_from.d (k UInt64, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 's')) LAYOUT(FLAT()) LIFETIME(0);
+CREATE DICTIONARY ddl_from.named (k UInt64, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(DB 'ddl_from' TABLE 's')) LAYOUT(FLAT()) LIFETIME(0);
+SELECT dictGet('ddl_from.d', 'v', 1);
+RENAME DICTIONARY ddl_from.d TO ddl_to.d, ddl_from.named TO ddl_to.named;
+SELECT dictGet('ddl_to.d', 'v', 1);
+SYSTEM RELOAD DICTIONARY ddl_to.d;
+SELECT dictGet('ddl_to.d', 'v', 1), dictGet('ddl_to.named', 'v', 1);
+SHOW CREATE DICTIONARY ddl_to.d;
+CREATE DICTIONARY ddl_from.e (k UInt64, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 's' WHERE 'k = 1')) LAYOUT(FLAT()) LIFETIME(0);
+EXCHANGE DICTIONARIES ddl_from.e AND ddl_to.d;
+SYSTEM RELOAD DICTIONARY ddl_to.d;
+SYSTEM RELOAD DICTIONARY ddl_from.e;
+SELECT dictGet('ddl_to.d', 'v', 1), dictGet('ddl_from.e', 'v', 1);
+DROP DICTIONARY ddl_to.named;
+RENAME DATABASE ddl_to TO ddl_last SETTINGS check_table_dependencies = 0;
+SYSTEM RELOAD DICTIONARY ddl_last.d;
+SELECT dictGet('ddl_last.d', 'v', 1);
+DROP DICTIONARY ddl_last.d;
+DROP DICTIONARY ddl_from.e;
+DROP DATABASE ddl_from;
+DROP DATABASE ddl_last;
