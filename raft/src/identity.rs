@@ -108,8 +108,10 @@ impl Identity {
     /// A finding for each of these that names another one. One that names none is of an earlier build, or was never used.
     pub(crate) fn foreign_folders(&self, env: &Env) -> Result<Vec<String>> {
         let (own, mut found) = (self.owner_file(), Vec::new());
+        // The archives of macOS put a `._NAME` beside each file.
+        let is_other = |e: &&disk::DirEntry| e.name.ends_with(OWNER) && !e.name.ends_with(&own);
         for dir in self.folders() {
-            if let Some(other) = inside(env, &dir)?.iter().find(|e| e.name.ends_with(OWNER) && e.name != own) {
+            if let Some(other) = inside(env, &dir)?.iter().find(is_other) {
                 found.push(format!("{dir} is of another node than {FILE}: expected {own} in it, got {}", other.name));
             }
         }
@@ -123,6 +125,8 @@ impl Identity {
             if disk.exists(&path)? {
                 return Ok(());
             }
+            // A copy may have left out that of the catalog, which is empty until its first snapshot.
+            disk::create_dir_durably(disk, &dir)?;
             disk.open(&path, Open::REPLACE)?;
             disk.sync_dir(&dir)
         };

@@ -336,3 +336,14 @@ def test_folders_that_name_no_node_get_its_name(stopped):
     assert check(stopped.data)[0] == 0
     assert stopped.start().query("SELECT count() FROM a") == "3000\n"
     assert sorted(stopped.data.rglob("*.owner")) == names
+
+
+def test_a_copy_may_lack_empty_folders_and_have_the_attributes_of_macos(own):
+    server = own().start()
+    server.query("CREATE TABLE t ENGINE = MergeTree ORDER BY x AS SELECT 1 AS x")
+    server.kill()
+    shutil.rmtree(server.data / "groups/0")
+    for name in list(server.data.rglob("*.owner")):
+        name.with_name(f"._{name.name}").touch()
+    assert check(server.data)[0] == 0
+    assert server.start().query("SELECT x FROM t") == "1\n"

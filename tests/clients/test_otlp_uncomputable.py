@@ -11,6 +11,7 @@ DEFINITIONS = {
     "the condition of a TTL": "MODIFY TTL toDateTime(Timestamp) + INTERVAL 1 DAY WHERE toUInt16(Body) > 2",
     "the TTL of a column": "MODIFY COLUMN ScopeName String TTL toDateTime(Timestamp) + toIntervalDay(toUInt16(Body))",
     "a column that a TTL reads": "ADD COLUMN until DateTime MATERIALIZED toDateTime(Timestamp) + toIntervalDay(toUInt16(Body)), MODIFY TTL until",
+    "a Nested that a TTL reads whole": "ADD COLUMN `n.text` Array(String) DEFAULT [Body], MODIFY TTL toDateTime(Timestamp) + toIntervalDay(toUInt16(n[1].1))",
     "a CHECK": "ADD CONSTRAINT small CHECK toUInt16(Body) < 100",
 }
 
@@ -48,6 +49,28 @@ def test_a_default_that_no_ttl_reads_refuses_nothing_beside_one_that_fails(own, 
     server.query("ALTER TABLE otel_logs ADD COLUMN n UInt8 MATERIALIZED intDiv(1, length(Body) - 2), MODIFY TTL toDateTime(Timestamp) + toIntervalDay(toUInt16(Body))")
     assert send_bodies(server, service, "1", "10", "x").rejected_log_records == 1
     assert count(server, service) == 2
+
+
+def test_an_array_that_no_ttl_reads_need_not_fit_its_nested(own, service):
+    server = own().start()
+    server.query("ALTER TABLE otel_logs ADD COLUMN `n.size` Array(UInt64) DEFAULT [length(Body)], ADD COLUMN `n.text` Array(String) DEFAULT [Body], "
+                 "MODIFY TTL toDateTime(Timestamp) + toIntervalDay(toUInt16(n.text[1]))")
+    assert send_bodies(server, service, *WORDS).rejected_log_records == 3
+    assert server.query("SELECT n.size[1] FROM otel_logs").split() == ["1"] * 4
+
+
+@pytest.mark.parametrize("definition", ["MODIFY TTL toDateTime(Timestamp) + INTERVAL 1 DAY WHERE dictHas('default.d', Body)",
+                                        "ADD COLUMN listed UInt8 MATERIALIZED dictHas('default.d', Body), MODIFY TTL toDateTime(Timestamp) + INTERVAL 1 DAY WHERE listed"])
+def test_a_dictionary_that_has_outgrown_a_limit_costs_no_row(own, service, definition):
+    server = own().start()
+    server.query("CREATE TABLE words (k String, v UInt8) ENGINE = MergeTree ORDER BY k")
+    server.query("CREATE DICTIONARY d (k String, v UInt8) PRIMARY KEY k SOURCE(CLICKHOUSE(QUERY 'SELECT k, v FROM words SETTINGS max_rows_to_read = 1')) "
+                 "LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0)")
+    server.query(f"ALTER TABLE otel_logs {definition}")
+    server.query("INSERT INTO words VALUES ('a', 1), ('b', 2)")
+    assert server.stop() == 0
+    assert send_bodies(server.start(), service, *WORDS).rejected_log_records == 0
+    assert count(server, service) == len(WORDS)
 
 
 def test_what_fails_for_any_row_refuses_the_request(own, service):

@@ -462,14 +462,20 @@ fn keeps_constants(function: &Function, args: &[Expr]) -> bool {
     (function.deterministic || function.constant_in_query) && !(function.never_constant)(args)
 }
 
-/// Whether it is a constant in ClickHouse's plan, as is what lambdas make of constants, which [`fold`] leaves.
+fn reads_nothing(e: &Expr) -> bool {
+    e.columns().is_empty() && !e.reads_parameters(0)
+}
+
+/// Whether it is a constant in ClickHouse's plan, as is what lambdas make of constants, which [`fold`] leaves. What has a mark is a
+/// column there.
 pub(super) fn is_planned_constant(e: &Expr) -> bool {
-    match &e.kind {
-        ExprKind::Column(_) | ExprKind::Parameter { .. } => false,
-        ExprKind::Lambda { .. } => e.columns().is_empty() && !e.reads_parameters(0) && e.deterministic(),
-        ExprKind::Call { function, args } if !keeps_constants(function, args) => false,
-        _ => e.children().iter().all(is_planned_constant),
-    }
+    let mut is_constant = reads_nothing(e) && !super::marks::has_any(e);
+    e.visit(&mut |part| {
+        if let ExprKind::Call { function, args } = &part.kind {
+            is_constant &= keeps_constants(function, args);
+        }
+    });
+    is_constant
 }
 
 /// Whether ClickHouse computes one value of it for all rows of a block.
@@ -479,6 +485,7 @@ fn is_one_value(e: &Expr) -> bool {
         ExprKind::Call { function, args } if function.name == "identity" || keeps_constants(function, args) => {
             args.iter().all(is_one_value)
         }
+        ExprKind::Lambda { .. } => reads_nothing(e) && e.deterministic(),
         _ => is_planned_constant(e),
     }
 }

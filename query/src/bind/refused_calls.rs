@@ -45,7 +45,6 @@ pub(super) fn check(written: &str, function: &str, args: &[Expr], context: &Eval
                 .and_then(Value::as_bytes)
                 .map_or(Ok(()), |name| super::aggregate_parameters::check_named(name, ty))
         }
-        ("portRFC", _) => has_constants(function, args, &[1]),
         ("rightPadUTF8", _) => has_constants(function, args, &[2]),
         ("accurateCastOrNull", [_, ty, ..]) => has_null(ty),
         ("arrayElement" | "arrayElementOrNull", [map, x]) => is_key(function, map.ty.base(), x.ty.base()),

@@ -337,6 +337,10 @@ pub(super) fn altered(
     // A view with parameters has none.
     if !visible.is_empty() {
         columns::check_names(&visible)?;
+        // ClickHouse writes the list anew, of what the view has.
+        if let Some(view) = &mut next.view {
+            view.idle_elements.clear();
+        }
     }
     // What an earlier build let into a table does not keep it from being altered.
     let newly = |check: &dyn Fn(&TableSchema) -> Result<()>, next: &TableSchema| match check(next) {
@@ -583,7 +587,6 @@ fn modify_query(env: &Arc<QueryEnv>, t: &mut TableSchema, query: &ast::Query) ->
     // The table that was made for the view keeps its columns.
     if own.inner_engine.is_none() {
         t.columns = given;
-        own.idle_elements.clear();
     }
     Ok(())
 }

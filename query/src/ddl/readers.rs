@@ -2,6 +2,7 @@
 
 use super::subcolumns::subcolumns;
 use super::ttl;
+use crate::insert::nested_of;
 use crate::sql::expression_of;
 use crate::sql::rewrite::{columns_read, is_within};
 use olly_types::ColumnId;
@@ -37,10 +38,18 @@ pub(crate) fn reads_column(columns: &[ColumnDef], text: &str, column: &ColumnDef
     reads(text, &column.name) && expression_of(text).is_ok_and(|e| is_among(columns, &columns_read(&e), column))
 }
 
+/// Whether an expression names the whole of the column's Nested.
+fn reads_nested(text: &str, column: &ColumnDef) -> bool {
+    let Some(nested) = nested_of(column).filter(|nested| reads(text, nested)) else { return false };
+    expression_of(text).is_ok_and(|e| columns_read(&e).iter().any(|name| name == nested))
+}
+
 /// The columns that some expressions read, also by way of the defaults of these.
 pub(crate) fn inputs<'t>(t: &'t TableSchema, mut texts: Vec<&'t str>) -> Vec<&'t ColumnDef> {
     let (mut read, mut unread): (_, Vec<&ColumnDef>) = (Vec::new(), t.columns.iter().collect());
-    while let Some(at) = unread.iter().position(|c| texts.iter().any(|text| reads(text, &c.name))) {
+    while let Some(at) =
+        unread.iter().position(|c| texts.iter().any(|text| reads(text, &c.name) || reads_nested(text, c)))
+    {
         let column = unread.swap_remove(at);
         texts.extend(column.default.as_deref());
         read.push(column);

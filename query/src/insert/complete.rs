@@ -28,6 +28,8 @@ pub struct Completer {
     fronts: Vec<Completer>,
     /// Per schema column: its expression over the schema's columns by position, cast to its type.
     expressions: Vec<Option<Expr>>,
+    /// The columns that [`Completer::missing_of`] makes.
+    computed: HashSet<ColumnId>,
     /// What each row must satisfy.
     constraints: Vec<(ConstraintDef, Expr)>,
     null_as_default: bool,
@@ -145,7 +147,7 @@ impl Completer {
         Ok(Completer { fronts, ..Completer::new(env, schema)? })
     }
 
-    /// With the expressions of some columns alone: the others are given, or get the default of their type.
+    /// With the expressions of some columns alone: the others are given, or left out.
     pub(super) fn computing(
         env: &Arc<QueryEnv>,
         schema: Arc<TableSchema>,
@@ -194,6 +196,7 @@ impl Completer {
             *place = Some(default_of(env, &binder, c, text, &columns)?);
         }
         Ok(Completer {
+            computed: schema.columns.iter().filter(|c| is_computed(c)).map(|c| c.id).collect(),
             schema,
             fronts: Vec::new(),
             expressions,
@@ -291,7 +294,7 @@ impl Completer {
         (rows, arrays): (usize, &mut [Option<ArrayRef>]),
         checked: &mut dyn FnMut(&ConstraintDef, &BooleanBuffer),
     ) -> Result<Vec<(ColumnId, ArrayRef)>> {
-        let is_missing = |def: &ColumnDef| batch.column(def.id).is_none();
+        let is_missing = |def: &ColumnDef| self.computed.contains(&def.id) && batch.column(def.id).is_none();
         self.fill(env, rows, arrays, vec![None; self.schema.columns.len()], is_missing)?;
         for (constraint, condition) in &self.constraints {
             checked(constraint, &holds(env, constraint, condition, arrays, rows)?);
@@ -318,7 +321,7 @@ impl Completer {
         all
     }
 
-    /// Gives the `wanted` columns, by position, their defaults: where they have no array, and in the rows of their mask.
+    /// Gives the `wanted` columns and what they need, by position, their defaults: where they have no array, and in the rows of their mask.
     fn fill(
         &self,
         env: &QueryEnv,
@@ -330,7 +333,7 @@ impl Completer {
         let is_open =
             |i: usize| arrays.get(i).is_some_and(Option::is_none) || masks.get(i).is_some_and(Option::is_some);
         let needed = self.read_by(|def| wanted(def) && def.is_stored(), is_open);
-        let made = || self.schema.columns.iter().enumerate().filter(|(i, def)| wanted(def) && needed.contains(i));
+        let made = || self.schema.columns.iter().enumerate().filter(|(i, _)| needed.contains(i));
         // However few bytes the rows came in, each takes the whole width of what it omits.
         let each: usize = made().filter(|(i, _)| is_open(*i)).map(|(_, def)| copies::of_default(&def.ty)).sum();
         let _held = env.memory.reserve(rows.saturating_mul(each) as u64)?;

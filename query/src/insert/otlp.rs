@@ -18,7 +18,6 @@ use arrow::buffer::BooleanBuffer;
 use async_trait::async_trait;
 use olly_types::batch::Batch;
 use olly_types::command::Section;
-use olly_types::error::tried;
 use olly_types::port::{CatalogView, Cause, Completed, Derive, InsertPipeline, Violation, WriteBlock};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, TableId, limits};
@@ -140,10 +139,11 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
                 Entry::Occupied(known) => &*known.into_mut(),
                 Entry::Vacant(new) => {
                     let completer = Completer::computing(env, Arc::clone(&table), is_missing).ok();
-                    &*new.insert((completer, Storable::of(env, &table)?))
+                    &*new.insert((completer, Storable::of(env, &table).ok()))
                 }
             };
-            let whole = |batch: &Batch| Completion::of(env, completer.as_ref()?, Some(storable), batch).ok();
+            let storable = storable.as_ref();
+            let whole = |batch: &Batch| Completion::of(env, completer.as_ref()?, storable, batch).ok();
             let (mut completion, mut violated) = (whole(&section.batch), Vec::new());
             if completion.is_none()
                 && let Some(failed) = take_failing(env, &table, storable, &mut section.batch)?
@@ -183,23 +183,22 @@ fn read_by_checks(table: &TableSchema, others: &[String]) -> Vec<ColumnId> {
 }
 
 /// Takes the rows out of a batch for which a constraint or a TTL of its table cannot be computed. An error names no row, so they are
-/// found by halves. What fails without any rows is not their fault, and takes none.
+/// found by halves. What fails without any rows, or at a limit, is not their fault, and takes none.
 fn take_failing(
     env: &Arc<QueryEnv>,
     table: &Arc<TableSchema>,
-    storable: &Storable,
+    storable: Option<&Storable>,
     batch: &mut Batch,
 ) -> Result<Option<Violation>> {
     let read = read_by_checks(table, &terms_of_ttl(table)?.iter().map(format_expr).collect::<Vec<_>>());
-    let checks = tried(Completer::computing(env, Arc::clone(table), |c| read.contains(&c.id)))?;
-    let Some(checks) = checks else { return Ok(None) };
-    let all = checks.read_of(batch, &storable.read_by_ttl())?;
+    let Ok(checks) = Completer::computing(env, Arc::clone(table), |c| read.contains(&c.id)) else { return Ok(None) };
+    let all = checks.read_of(batch, &storable.map(Storable::read_by_ttl).unwrap_or_default())?;
     let compute = |rows: &Range<usize>| {
         let mut arrays: Vec<_> = all.iter().map(|a| Some(a.as_ref()?.slice(rows.start, rows.len()))).collect();
         checks.missing_of(env, batch, (rows.len(), &mut arrays), &mut |_, _| {})?;
-        storable.check_ttl(rows.len(), &arrays)
+        storable.map_or(Ok(()), |storable| storable.check_ttl(rows.len(), &arrays))
     };
-    if tried(compute(&(0..0)))?.is_none() {
+    if compute(&(0..0)).is_err() {
         return Ok(None);
     }
     let (mut kept, mut first) = (BooleanBufferBuilder::new(batch.rows), None);
@@ -208,7 +207,7 @@ fn take_failing(
         env.cancel.check()?;
         match compute(&rows) {
             Ok(()) => kept.append_n(rows.len(), true),
-            Err(e) if e.is_cut_short() => return Err(e),
+            Err(e) if e.is_cut_short() => return Ok(None),
             Err(e) if rows.len() <= 1 => {
                 kept.append_n(rows.len(), false);
                 first.get_or_insert(e.message);

@@ -12,6 +12,8 @@ SELECT toFixedString(name, ignore(k) + 1) FROM t;
 SELECT ignore(throwIf(k)) FROM t;
 SELECT count() FROM t WHERE NOT ignore(intDiv(1, k - 1));
 SELECT count() FROM t WHERE NOT ignore(*);
+SELECT count() FROM t WHERE k > 0 AND ignore(throwIf(k));
+SELECT number FROM system.numbers WHERE ignore(number) SETTINGS max_rows_to_read = 1000000;
 SELECT ignore(k), count() FROM t;
 SELECT k, ignore(rank() OVER (ORDER BY k DESC)) FROM t;
 SELECT ignore(NULL), ignore(), ignore(name), ignore(toNullable(k)), ignore([k], (k, name)), ignore(sumState(k) OVER ()) FROM t;
@@ -28,6 +30,14 @@ SELECT arraySum(x -> x, [1]) AS c, grouping(c) FROM t GROUP BY ROLLUP(c) ORDER B
 SELECT arraySum(x -> x + k, [1]) AS c, count() FROM t GROUP BY ROLLUP(c) ORDER BY ALL;
 SELECT arrayMap(x -> x + 1, [1]) AS c FROM t GROUP BY c WITH TOTALS;
 SELECT arraySum(x -> x, [1]) AS c, count() FROM t GROUP BY ROLLUP(c) HAVING c = 1 ORDER BY c;
+
+-- These are no constants as keys.
+CREATE TABLE aliased (k UInt8, one ALIAS arraySum(x -> x, [1])) ENGINE = MergeTree ORDER BY k;
+INSERT INTO aliased VALUES (1);
+SELECT one, count() FROM aliased GROUP BY ROLLUP(one) ORDER BY ALL;
+SELECT _table, upper(_database) AS d, _sample_factor, count() FROM t GROUP BY _table, d, _sample_factor WITH TOTALS;
+SELECT _table, count() FROM t GROUP BY ROLLUP(_table) ORDER BY ALL SETTINGS group_by_use_nulls = 1;
+SELECT arrayMap(x -> materialize(x), [1]) AS c, count() FROM t GROUP BY c WITH TOTALS;
 
 -- Of a window whose type alone is asked nothing is left.
 SELECT k, toTypeName(rank() OVER (ORDER BY k DESC)) FROM t;

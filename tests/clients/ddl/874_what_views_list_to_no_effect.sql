@@ -15,6 +15,8 @@ CREATE TABLE copy AS m ENGINE = MergeTree ORDER BY a;
 SHOW CREATE copy;
 ALTER TABLE m MODIFY QUERY SELECT a FROM source WHERE a > 0;
 SHOW CREATE m;
+ALTER TABLE v MODIFY COMMENT 'x';
+SHOW CREATE v;
 
 -- So are the columns of a view with parameters.
 CREATE VIEW p (a UInt16 COMMENT 'x', b Nested(x int), c DEFAULT 1) AS SELECT {x:UInt8} AS a;

@@ -27,7 +27,6 @@ SELECT parseDateTime32BestEffortOrNull('2020-01-01 00:00:00', 3, 'UTC');
 SELECT toDateTime32('2020-01-01 00:00:00', 3);
 SELECT toDateTime32('2020-01-01 00:00:00', 3, 'UTC');
 SELECT toDateTime32(NULL, 3), toDateTime32('2020-01-01 00:00:00', 'UTC'), parseDateTimeBestEffort('2020-01-01 00:00:00', 3);
-SELECT portRFC('http://a', materialize(toUInt16(1)));
 SELECT toTimeZone(now(), 1);
 SELECT toTimeZone(1, 1);
 SELECT studentTTest('a', 1);

@@ -2,6 +2,7 @@
 
 use super::aggregation::join_arrays;
 use super::{Binder, Scope};
+use crate::bind::case::flag;
 use crate::bind::{Clause, Source, Target, marks};
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, ColId, Join, Pick, Plan};
@@ -428,7 +429,9 @@ fn reads_early(table: &ast::TableExpr, source: &Source, s: &Scope<'_>) -> Result
 
 /// The rows that a condition leaves. `place`: the clause, for messages.
 pub(in crate::bind) fn filter(mut plan: Plan, predicate: Expr, place: &str) -> Result<Plan> {
-    let predicate = crate::bind::in_set::plain_membership(predicate);
+    // No row meets `ignore`, so that none is read: also not of a source without end.
+    let is_never_met = predicate.operands("and").iter().any(|e| e.call("ignore").is_some());
+    let predicate = if is_never_met { flag(false) } else { crate::bind::in_set::plain_membership(predicate) };
     let base = predicate.ty.base();
     if !base.is_number() && *base != Type::Nothing {
         let text = format!("Invalid type for filter in {place}: {}", predicate.ty);
