@@ -66,7 +66,7 @@ fn readonly_does_not_lift_itself() {
 }
 
 #[test]
-fn a_query_waits_for_memory_that_another_has() {
+fn queries_wait_for_memory_that_another_has() {
     let db = Db::new();
     let shared = db.engine.shared();
     let sql = "SELECT length(range(number + 2000000)) FROM numbers(1)";
@@ -90,16 +90,28 @@ fn a_query_waits_for_memory_that_another_has() {
         std::thread::yield_now();
     }
     let held = rest();
-    let late = async { start(sql).await.next().await };
-    let watch = async {
+    let late = async || start(sql).await.next().await;
+    let waiting = async |count: usize| {
         let waits = |p: &ProcessInfo| p.memory.used() == 0 && p.memory.wanted() > 8 << 20;
-        while !shared.processes.list(TenantId(0)).iter().any(waits) {
+        while shared.processes.list(TenantId(0)).iter().filter(|p| waits(p)).count() < count {
             tokio::task::yield_now().await;
         }
-        drop(other);
     };
-    let (answer, ()) = db.block_on(async { tokio::join!(late, watch) });
-    assert_eq!(lines(&[answer.unwrap().unwrap()]), ["2000000"]);
+    db.block_on(async {
+        // The first keeps the turn for as long as nobody polls it, like one that runs long before its first row.
+        let mut first = std::pin::pin!(late());
+        tokio::select! {
+            _ = &mut first => panic!("it did not wait"),
+            () = waiting(1) => assert!(futures::poll!(&mut first).is_pending()),
+        }
+        let (second, ()) = tokio::join!(late(), async {
+            waiting(2).await;
+            drop(other);
+        });
+        for answer in [second, first.await] {
+            assert_eq!(lines(&[answer.unwrap().unwrap()]), ["2000000"]);
+        }
+    });
     drop(held);
     given_back(&db);
 }

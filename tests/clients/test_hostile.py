@@ -195,25 +195,30 @@ def test_sixteen_at_once(shared, capsys):
         print(f"\nhostile: 16 at once ended as {outcomes}; peak {shared.peak_mib()} MiB")
 
 
-def test_small_queries_run_beside_long_evaluations(shared, capsys):
+def test_small_queries_run_beside_long_evaluations(own, capsys):
     """Functions that take seconds for one row, more of them than the server has threads and places for: small queries run all
     the same, and KILL reaches those that wait for their turn."""
+    # Beside what the other tests leave in the shared one, a query may end for want of memory before it is killed.
+    server = own("--memory", f"{BUDGET_MIB}MiB").start()
     sql = "SELECT sum(editDistance(repeat('a', 50000 + number), repeat('b', 50000 + number))) FROM numbers(1000)"
     with concurrent.futures.ThreadPoolExecutor(20) as pool:
-        long = [pool.submit(run, shared, sql, max_execution_time=120, query_id=f"kill-long-{i}") for i in range(20)]
+        long = [pool.submit(run, server, sql, max_execution_time=120, query_id=f"kill-long-{i}") for i in range(20)]
         running = "SELECT count() FROM system.processes WHERE query_id LIKE 'kill-long-%'"
-        until(lambda: shared.query(running).strip() == "20", 10, "all run")
         took = []
-        for _ in range(20):
-            began = time.monotonic()
-            assert shared.query("SELECT sum(number) FROM numbers(1000)").strip() == "499500"
-            took.append(time.monotonic() - began)
-        assert not any(f.done() for f in long), "the small ones waited for them"
-        killed = time.monotonic()
-        shared.query("KILL QUERY WHERE query_id LIKE 'kill-long-%'")
+        try:
+            until(lambda: server.query(running).strip() == "20", 10, "all run")
+            for _ in range(20):
+                began = time.monotonic()
+                assert server.query("SELECT sum(number) FROM numbers(1000)").strip() == "499500"
+                took.append(time.monotonic() - began)
+            early = [f.result() for f in long if f.done()]
+            assert not early, f"long ones ended (code, seconds) as {early}; a small one took up to {max(took):.1f} s"
+        finally:
+            killed = time.monotonic()
+            server.query("KILL QUERY WHERE query_id LIKE 'kill-long-%'")
         assert {f.result()[0] for f in long} == {394}
         ended = time.monotonic() - killed
-    until(lambda: idle(shared), 10, "all threads of killed queries left")
+    until(lambda: idle(server), 10, "all threads of killed queries left")
     assert ended < 2 * GRACE, ended
     with capsys.disabled():
         print(f"\nhostile: beside 20 long evaluations a small query took {1000 * max(took):.0f} ms at most; killed, all ended after {ended:.1f} s")

@@ -45,12 +45,14 @@ impl Again {
             }
             self.left -= 1;
             let end = self.env.cancel.clone();
-            tokio::select! {
+            let room = tokio::select! {
                 biased;
                 error = end.ended() => return Err(error),
-                room = tokio::time::timeout(PATIENCE, self.room()) => if !room.unwrap_or(false) {
-                    return Err(refused);
-                },
+                room = tokio::time::timeout(PATIENCE, self.room()) => room,
+            };
+            // The one whose turn it is may run for hours, in little memory, before its first row.
+            if !room.unwrap_or_else(|_| self.has_room()) {
+                return Err(refused);
             }
             // What was read is read once more.
             let counters = &self.env.counters;
@@ -66,19 +68,24 @@ impl Again {
         }
     }
 
-    /// Waits for this query's turn, and until what it wanted is free twice over. False: no query will give any back.
+    /// Whether what it wanted is free twice over. Asked for, not worked out: only so does the cache give way, and do freed pages
+    /// stop counting.
+    fn has_room(&self) -> bool {
+        let own = &self.env.memory;
+        self.env.shared.budget.has_room(own.wanted().saturating_mul(2).min(own.limit()))
+    }
+
+    /// Waits for this query's turn, and until it [has room](Again::has_room). False: no query will give any back.
     async fn room(&mut self) -> bool {
         let (own, shared) = (&self.env.memory, &self.env.shared);
         if self.turn.is_none() {
             self.turn = Some(shared.processes.turn().await);
         }
-        let wanted = own.wanted().saturating_mul(2).min(own.limit());
         let mut looks = 0;
         loop {
             // Before asking: who has gone by then has given back.
             let comes = shared.processes.memory_beside(own) > 0 || (own.used() > 0 && looks < OWN_LOOKS);
-            // Asked for, not worked out: only so does the cache give way, and do freed pages stop counting.
-            if shared.budget.has_room(wanted) {
+            if self.has_room() {
                 return true;
             }
             if !comes {

@@ -1,7 +1,7 @@
 //! The turn of an evaluation on one of the runtime's few threads: one that takes long lets other queries have the thread's place.
 //!
 //! Tokio takes a task off its thread only where it waits, and no function waits. Invariant: while evaluations take longer than
-//! [`TURN`], a thread of the runtime is free for other work, and at most [`limits::LONG_EVALUATIONS`] of them use the processor;
+//! [`TURN`], the runtime gets to other work within a [`SLICE`], and at most [`limits::LONG_EVALUATIONS`] of them use the processor;
 //! the others wait for their turn, as long as their query may.
 
 use super::{CancelToken, LOOK};
@@ -40,17 +40,16 @@ pub(super) struct Turn {
 
 impl Turn {
     /// Whether it is over. Then the evaluation has no place any more, until it is [`seated`](Turn::seat) again.
+    ///
+    /// A slice ends although places are free: behind `block_in_place` tokio gives the thread its worker back where no other has
+    /// taken it yet, and nothing tells. Were all workers kept so, no task would start that could take the last place.
     pub(super) fn over(&mut self) -> bool {
         let now = Instant::now();
         let most = if self.place.is_some() { SLICE } else { TURN };
         if now.duration_since(*self.since.get_or_insert(now)) < most {
             return false;
         }
-        self.since = Some(now);
-        if self.place.is_some() && PLACES.available_permits() > 0 {
-            return false;
-        }
-        self.place = None;
+        (self.since, self.place) = (Some(now), None);
         true
     }
     pub(super) fn seat(&mut self, place: Option<SemaphorePermit<'static>>) {
@@ -81,7 +80,7 @@ pub fn apart<T>(work: impl FnOnce(bool) -> T) -> T {
     })
 }
 
-/// Waits for a place beside the runtime's threads. None where the thread cannot be spared.
+/// Waits for a place beside the runtime's threads. Where the thread cannot be spared it takes a free one, or none.
 ///
 /// # Errors
 /// 394 or 159 where the query must end before.
@@ -96,7 +95,7 @@ pub(super) fn place(cancel: &CancelToken) -> Result<Option<SemaphorePermit<'stat
             }
         }
     };
-    apart(|free| if free { runtime.block_on(place) } else { Ok(None) })
+    apart(|free| if free { runtime.block_on(place) } else { Ok(PLACES.try_acquire().ok()) })
 }
 
 #[cfg(test)]
@@ -104,8 +103,31 @@ mod tests {
     use super::super::{CancelToken, meter};
     use olly_types::{Code, Error, Result, limits};
 
+    /// The places are the process's.
+    static ALONE: std::sync::Mutex<()> = std::sync::Mutex::new(());
+
+    #[test]
+    fn one_that_has_a_place_and_got_its_worker_back_leaves_it_again() {
+        let _alone = ALONE.lock();
+        let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_time().build().unwrap();
+        let long = runtime.spawn(async {
+            let mut turn = super::Turn::default();
+            turn.seat(super::PLACES.acquire().await.ok());
+            let short = tokio::spawn(async {});
+            let began = std::time::Instant::now();
+            while !short.is_finished() && began.elapsed().as_secs() < 60 {
+                if turn.over() {
+                    turn.seat(super::place(&CancelToken::default()).unwrap());
+                }
+            }
+            short.is_finished()
+        });
+        assert!(runtime.block_on(long).unwrap(), "the short task waited for the long one");
+    }
+
     #[test]
     fn others_run_beside_more_long_evaluations_than_have_a_place() {
+        let _alone = ALONE.lock();
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_time().build().unwrap();
         let cancel = CancelToken::default();
         let long: Vec<_> = (0..limits::LONG_EVALUATIONS + 3)
