@@ -220,6 +220,16 @@ def test_an_added_column_outlives_the_values_that_it_is_computed_of(db):
     assert db.rows("SELECT body, status FROM t") == [["", "500"]]
 
 
+def test_an_update_of_an_array_reaches_what_reads_its_nested_whole(db):
+    """ClickHouse refuses that UPDATE (47), and such a TTL."""
+    db.query("CREATE TABLE t (d DateTime, n Nested(days String, b UInt8), first String MATERIALIZED n[1].1) ENGINE = MergeTree ORDER BY d TTL d + toIntervalDay(toUInt8(n[1].1))")
+    db.query("INSERT INTO t VALUES ('2090-01-01', ['1'], [0])")
+    db.query("ALTER TABLE t UPDATE `n.days` = ['2'] WHERE 1")
+    with pytest.raises(QueryError, match="'never'"):
+        db.query("ALTER TABLE t UPDATE `n.days` = ['never'] WHERE 1")
+    assert db.query("SELECT n.days, first FROM t") == "['2']\t2\n"
+
+
 def test_a_ttl_keeps_no_call_of_a_function_that_may_be_replaced(ask):
     ask("CREATE OR REPLACE FUNCTION a_day_later AS p -> p.began + INTERVAL 1 DAY")
     _, error = ask("CREATE TABLE t (x Tuple(began DateTime, n UInt8)) ENGINE = MergeTree ORDER BY () TTL a_day_later(x)")

@@ -31,6 +31,13 @@ def test_the_other_rows_are_stored(own, service, case):
     assert server.query("SELECT lot FROM otel_logs ORDER BY lot") == server.query("SELECT lot FROM lots ORDER BY lot")
 
 
+def test_a_check_is_named_however_long_its_error(own, service):
+    server = own().start()
+    server.query("ALTER TABLE otel_logs ADD CONSTRAINT filled CHECK Body != '', ADD CONSTRAINT small CHECK toUInt16(Body) < 100")
+    told = send_bodies(server, service, "1", "long" * 500)
+    assert told.rejected_log_records == 1 and "Constraint `small`: " in told.error_message and "filled" not in told.error_message
+
+
 def test_thousands_of_rows_that_fail_among_others(own, service):
     server = own().start()
     server.query("ALTER TABLE otel_logs MODIFY TTL toDateTime(Timestamp) + toIntervalDay(toUInt16(LogAttributes['days'])), ADD CONSTRAINT few CHECK LogAttributes['days'] != '2'")

@@ -248,6 +248,25 @@ def test_a_ttl_that_fails_is_told_and_keeps_no_other_partition(node):
     assert failures(node) > 0
 
 
+@pytest.mark.parametrize("change, named", [
+    ("MODIFY TTL t + toIntervalDay(toUInt8(s))", "t + toIntervalDay(toUInt8(s))"),
+    ("MODIFY COLUMN v UInt64 TTL t + toIntervalDay(toUInt8(s))", "t + toIntervalDay(toUInt8(s))"),
+    ("ADD COLUMN until DateTime MATERIALIZED t + toIntervalDay(toUInt8(s)), MODIFY TTL until", "until"),
+])
+def test_a_new_ttl_that_fails_for_stored_rows_is_named_with_advice_that_works(node, change, named):
+    node.query(f"CREATE TABLE t ({COLUMNS}) ENGINE = MergeTree ORDER BY k")
+    node.query("INSERT INTO t (k, t, v, s) VALUES (1, '2090-01-01', 1, 'x'), (2, '2090-01-01', 1, 'y'), (3, '2020-01-01', 1, '1')")
+    with pytest.raises(QueryError, match="has the new TTL.*updated or deleted") as first:
+        node.query(f"ALTER TABLE t {change}")
+    with pytest.raises(QueryError) as again:
+        node.query("ALTER TABLE t MATERIALIZE TTL")
+    assert f"(TTL {named})" in first.value.body and f"(TTL {named})" in again.value.body
+    node.query("ALTER TABLE t UPDATE s = '1' WHERE s = 'x'")
+    node.query("ALTER TABLE t DELETE WHERE s = 'y'")
+    node.query("ALTER TABLE t MATERIALIZE TTL")
+    assert node.query("SELECT k FROM t WHERE v = 1") == "1\n"
+
+
 def test_a_ttl_merge_gives_way_to_writes_before_its_last_step(node):
     endless = "arraySum(i -> editDistance(repeat('a', 60000 + i), repeat('b', 60000 + i)), range(least(count(), 200)))"
     node.query(f"CREATE TABLE t ({COLUMNS} TTL t) ENGINE = MergeTree ORDER BY k TTL t GROUP BY k SET v = {endless} {SOON}")

@@ -5,7 +5,7 @@
 
 use super::groups::{Group, Grouped, before_growth, push};
 use super::quantile_bins::Bins;
-use super::ranked::{Ranked, ranked_states};
+use super::ranked::{Spread, ranked_states};
 use super::whole::Word;
 use super::{AGGREGATE, Aggregate, States, TypeName};
 use crate::expr::meter;
@@ -325,7 +325,7 @@ impl<T> Default for Values<T> {
     }
 }
 
-impl<T: Ranked> Values<T> {
+impl<T: Spread> Values<T> {
     fn bytes(&self) -> isize {
         (self.values.capacity() * size_of::<T>() + self.bins.as_ref().map_or(0, |bins| bins.bytes())) as isize
     }
@@ -373,7 +373,7 @@ impl<T: Ranked> Values<T> {
     }
 }
 
-impl<T: Ranked<Wide: Mixed>> Group for Values<T> {
+impl<T: Spread<Wide: Mixed>> Group for Values<T> {
     type Columns = Vec<T>;
     type Spec = Spec;
     fn columns(spec: &Spec, args: &[ArrayRef]) -> Result<Vec<T>> {

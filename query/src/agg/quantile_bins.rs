@@ -6,7 +6,7 @@
 //!
 //! Invariant: the bins depend on the values alone, not on their order nor on how states were merged.
 
-use super::ranked::{Ranked, damaged};
+use super::ranked::{Ranked, Spread, damaged};
 use super::whole::Word;
 use crate::state::Reader;
 use olly_types::Result;
@@ -52,7 +52,7 @@ impl<T> Default for Bins<T> {
     }
 }
 
-impl<T: Ranked> Bins<T> {
+impl<T: Spread> Bins<T> {
     pub(super) fn add(&mut self, mut values: Vec<T>) {
         self.count_known(&mut values);
         if values.is_empty() {
@@ -150,13 +150,13 @@ impl<T: Ranked> Bins<T> {
 mod tests {
     use super::*;
 
-    fn state<T: Ranked>(bins: &Bins<T>) -> Vec<u8> {
+    fn state<T: Spread>(bins: &Bins<T>) -> Vec<u8> {
         let mut out = Vec::new();
         bins.save(&mut out);
         out
     }
 
-    fn of<T: Ranked>(values: &[T]) -> Bins<T> {
+    fn of<T: Spread>(values: &[T]) -> Bins<T> {
         let mut bins = Bins::default();
         bins.add(values.to_vec());
         bins

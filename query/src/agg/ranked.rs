@@ -37,6 +37,10 @@ pub(super) trait Ranked: Copy + Send + 'static {
     /// Equal where `order` is.
     fn hashed(self) -> u64;
     fn float(self) -> f64;
+}
+
+/// One that is kept in bins where there are many, whose values count as evenly spread.
+pub(super) trait Spread: Ranked {
     /// Where the way to `last` is after `step` of so many equal `steps`.
     fn towards(self, last: Self, step: u64, steps: u64) -> Self;
 }
@@ -61,6 +65,9 @@ impl Ranked for f64 {
     fn float(self) -> f64 {
         self
     }
+}
+
+impl Spread for f64 {
     fn towards(self, last: f64, step: u64, steps: u64) -> f64 {
         (self + (last - self) / steps as f64 * step as f64).min(last)
     }
@@ -88,6 +95,8 @@ macro_rules! whole {
             fn float(self) -> f64 {
                 self as f64
             }
+        }
+        impl Spread for $t {
             fn towards(self, last: $t, step: u64, steps: u64) -> $t {
                 let all: [i128; 5] = [self.into(), last.into(), step.into(), steps.into(), (steps / 2).into()];
                 let [first, last, step, steps, half] = all.map(i256::from_i128);

@@ -196,8 +196,4 @@ impl<const SIGNED: bool> Ranked for Big<SIGNED> {
     fn float(self) -> f64 {
         Number::float(self)
     }
-    fn towards(self, last: Self, step: u64, steps: u64) -> Self {
-        let [step, steps] = [step, steps.max(1)].map(|n| i256::from_i128(n.into()));
-        self.plus(Big(last.minus(self).0.wrapping_div(steps).wrapping_mul(step)))
-    }
 }

@@ -380,8 +380,7 @@ impl<'a> Binder<'a> {
         let given = matches!(column.default_kind, DefaultKind::Default | DefaultKind::Materialized) && !column.blank;
         let text = if given { column.default.clone() } else { without_default(schema, column) };
         // Where the column has only changed its type, no row is without a value.
-        let is_young = chain.last().is_some_and(|(_, since)| since.is_some());
-        let mut value = match text.as_deref().filter(|_| is_young) {
+        let mut value = match text.as_deref().filter(|_| schema.is_young(column)) {
             Some(text) => cast(self.stored_default(schema, table, &column.name, text, s)?, &typed(column), context)?,
             // What a part without the column gives.
             _ if chain.len() == 1 => return Ok(read(column)),

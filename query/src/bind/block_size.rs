@@ -34,7 +34,7 @@ impl Binder<'_> {
     /// A call, with a mark if it needs one.
     pub(super) fn in_blocks(&self, call: Expr, s: &Scope<'_>) -> Expr {
         let ExprKind::Call { function, args } = &call.kind else { return call };
-        if !(function.depends_on_block)(args.len()) && function.name != "sleepEachRow" {
+        if !(function.depends_on_block)(args.len()) && !function.limited_by_block {
             return call;
         }
         let marked = |rows: usize| {

@@ -25,7 +25,7 @@ pub fn call_named(name: &str, args: Vec<Expr>, context: &EvalContext) -> Result<
 }
 
 /// The types that `infer` sees, and how its answer is wrapped.
-fn result_type(function: &'static Function, args: &[Expr]) -> Result<Type> {
+pub(super) fn result_type(function: &Function, args: &[Expr]) -> Result<Type> {
     let n = args.len();
     if n < function.arity.0 || n > function.arity.1 {
         let wanted = crate::func::how_many(function.arity);
@@ -313,17 +313,18 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
         && args.iter().any(|a| matches!(a.ty, Type::LowCardinality(_)));
     let e = fold(Expr { kind: ExprKind::Call { function, args }, ty }, context)?;
     // ClickHouse's functions over arrays see elements without LowCardinality, and so do those who read their results.
-    let over_arrays = function.family == crate::func::Family::Array
-        && !matches!(function.name, "array" | "replicate" | "emptyArrayToSingle" | "nested")
-        || matches!(function.name, "mapKeys" | "mapValues" | "tupleConcat" | "midpoint" | "timeSeriesStoreTags")
+    let is_plain = function.plain_result.unwrap_or(function.family == Family::Array)
         || matches!(function.name, "nullIf" | "flattenTuple") && matches!(e.ty.base(), Type::Tuple(_));
+    if !is_plain {
+        return Ok(e);
+    }
     // What a lambda makes loses only the outermost.
     let plain = match &e.ty {
         Type::Array(item) if function.name == "arrayMap" => Type::array(item.without_low_cardinality().clone()),
         ty @ Type::LowCardinality(_) if own_dictionary => ty.clone(),
         ty => ty.without_inner_dictionaries(),
     };
-    if over_arrays && plain != e.ty { coerce(e, &plain, context) } else { Ok(e) }
+    coerce(e, &plain, context)
 }
 
 /// See [`Function::plain_inside`].
@@ -481,7 +482,7 @@ pub(super) fn is_planned_constant(e: &Expr) -> bool {
 /// Whether ClickHouse computes one value of it for all rows of a block.
 fn is_one_value(e: &Expr) -> bool {
     match &e.kind {
-        ExprKind::Call { function, .. } if function.name == "ignore" => true,
+        ExprKind::Call { function, .. } if function.always_zero => true,
         ExprKind::Call { function, args } if function.name == "identity" || keeps_constants(function, args) => {
             args.iter().all(is_one_value)
         }

@@ -156,17 +156,6 @@ impl Binder<'_> {
         partition: &Partition,
         filter: &ast::Expr,
         updates: &[(ColumnId, &ast::Expr)],
-    ) -> Result<Placed> {
-        self.changed_with(table, partition, filter, updates, Readers::Follow)
-    }
-
-    /// The same, with a say in what becomes of the MATERIALIZED columns that read the updated ones.
-    pub(crate) fn changed_with(
-        &self,
-        table: &TableSchema,
-        partition: &Partition,
-        filter: &ast::Expr,
-        updates: &[(ColumnId, &ast::Expr)],
         readers: Readers,
     ) -> Result<Placed> {
         let context = &self.env.context;

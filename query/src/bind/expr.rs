@@ -237,6 +237,9 @@ impl<'a> Binder<'a> {
         }
         if s.is_untaken {
             super::untaken::replace_texts(function.name, &mut args);
+            if let Some(e) = super::untaken::uncomputed(function, &args, &self.env.context)? {
+                return Ok(e);
+            }
         }
         if let ("randConstant", [written], [a]) = (function.name, f.args.as_slice(), args.as_mut_slice())
             && a.as_literal().is_none()
@@ -263,7 +266,7 @@ impl<'a> Binder<'a> {
         self.has_settings_of(function.name, &args)?;
         if !f.form.is_stored() {
             super::refused_calls::check(&f.name, function.name, &args, &self.env.context)?;
-        } else if function.name == "ignore" {
+        } else if function.always_zero {
             // Stored texts may rely on its arguments not being computed.
             return Ok(Expr::literal(Value::UInt(0), Type::UInt8));
         }

@@ -85,7 +85,9 @@ impl Binder<'_> {
                 let ty = usual.ty.with_zones(&|_| None);
                 typed_call(&f.name, args.to_vec(), ty, &self.env.context).map(Some)
             }
-            _ if on("enable_extended_results_for_datetime_functions", false)? => {
+            _ if args.first().is_some_and(|time| time.ty.base().is_temporal())
+                && on("enable_extended_results_for_datetime_functions", false)? =>
+            {
                 let own = crate::func::registry::find(&f.name).filter(|own| EXTENDED.contains(&own.name));
                 own.map_or(Ok(None), |own| self.extended(own.name, args))
             }

@@ -3,12 +3,15 @@
 //! ClickHouse drops such an argument where it finds no type for it. What fails only when it is computed has one, and so a part in the
 //! type of the call.
 
+use super::call::{call_named, result_type};
 use super::case::{is_repeated, truth};
 use super::{Binder, Clause, Scope};
 use crate::expr::Expr;
+use crate::func::{EvalContext, Function};
 use crate::sql::ast;
 use crate::sql::rewrite::is_membership;
 use crate::sql::walk::find_call;
+use olly_types::error::tried;
 use olly_types::{Result, Type, Value};
 
 impl Binder<'_> {
@@ -107,6 +110,17 @@ impl Binder<'_> {
         (s.is_untaken, s.cache) = (false, cache);
         bound
     }
+}
+
+/// A column in the place of a call that is refused here for its arguments, and in ClickHouse only when it is computed. One of constants
+/// is computed at once there.
+pub(super) fn uncomputed(function: &Function, args: &[Expr], context: &EvalContext) -> Result<Option<Expr>> {
+    let Some(infer) = function.infer_uncomputed else { return Ok(None) };
+    if args.iter().all(|e| e.as_literal().is_some()) || tried(result_type(function, args))?.is_some() {
+        return Ok(None);
+    }
+    let ty = result_type(&Function { infer, ..*function }, args)?;
+    call_named("materialize", vec![Expr::literal(Value::default_of(&ty), ty)], context).map(Some)
 }
 
 /// Puts values that have a meaning in the place of the texts that a call reads only when it is computed.

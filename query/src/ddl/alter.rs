@@ -130,7 +130,8 @@ fn store_before_ttl(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&
 /// Tells that the definition is changed: else the error would read as if nothing were, and to say the ALTER again would do nothing.
 fn not_applied(what: &str, e: Error) -> Error {
     let done = format!("The table has the new {what}, but it was not applied to all rows: MATERIALIZE TTL does that");
-    super::not_again(&done, e)
+    let first = " once those for which it fails are updated or deleted; or give the table a TTL that cannot fail";
+    super::not_again(&if e.is_cut_short() { done } else { done + first }, e)
 }
 
 /// 524 where ClickHouse would write parts anew for a change of the definition.

@@ -11,7 +11,7 @@ use super::optimize::{fold, stays};
 use super::readers::is_among;
 use super::ttl::{self, Occasion};
 use crate::bind::Binder;
-use crate::bind::changed::{AsRead, Placed, made_of};
+use crate::bind::changed::{AsRead, Placed, Readers, made_of};
 use crate::bind::expiry::{Hidden, TtlView};
 use crate::engine::execute::with_binder;
 use crate::exec::runs::Runs;
@@ -19,7 +19,7 @@ use crate::exec::{QueryEnv, run};
 use crate::sql::ast::AlterCommand;
 use olly_types::port::{Merges, Settled};
 use olly_types::schema::{ColumnDef, TableSchema};
-use olly_types::{ColumnId, Result};
+use olly_types::{ColumnId, Error, Result};
 use std::sync::Arc;
 
 /// One pass over the rows.
@@ -48,6 +48,11 @@ pub(super) struct Expiry<'a> {
 pub(super) fn expire(env: &Arc<QueryEnv>, table: &TableSchema, meant: &Meant, occasion: Occasion) -> Result<()> {
     let env = &Arc::new(env.as_of_server()?);
     let expiry = Expiry { env, table, occasion, arrived_by: None };
+    // The statement has none of these expressions, and the error of a function does not tell where that is called.
+    let named = |e: Error| match e.is_cut_short() {
+        true => e,
+        false => Error { message: format!("{} (TTL {})", e.message, ttl::all(table).join("; TTL ")), ..e },
+    };
     for step in expiry.steps()? {
         settled(env, table, |settled| {
             if let Step::Group(_) = step {
@@ -60,7 +65,8 @@ pub(super) fn expire(env: &Arc<QueryEnv>, table: &TableSchema, meant: &Meant, oc
                 }
             }
             expiry.take(step, meant, Some(settled))
-        })?;
+        })
+        .map_err(named)?;
     }
     Ok(())
 }
@@ -136,7 +142,7 @@ impl Expiry<'_> {
             Step::Delete(nth) => {
                 ttl::over(self.env, now, self.occasion_for(now))?.into_iter().nth(nth).map(|(mut values, gone)| {
                     values.extend(meant.values.iter().cloned());
-                    b.changed(now, &values, &gone, &[])
+                    b.changed(now, &values, &gone, &[], Readers::Follow)
                 })
             }
             Step::Group(nth) => {

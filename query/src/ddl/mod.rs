@@ -60,7 +60,7 @@ use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::port::CatalogView;
 use olly_types::schema::TableSchema;
 use olly_types::value::array_of;
-use olly_types::{Class, Code, Error, Result, Type, Value};
+use olly_types::{Class, Code, Error, Result, SchemaVersion, Type, Value};
 use std::sync::Arc;
 
 pub use background::MergeFailures;
@@ -77,7 +77,9 @@ pub use show::default_text;
 pub(crate) use subcolumns::subcolumns;
 pub(crate) use temporary::is_of_session;
 pub use text::{create_database_text, create_table_text, engine_full, key_list};
-pub(crate) use ttl::{fallible_terms as fallible_terms_of_ttl, terms as terms_of_ttl, time_of_all_rows};
+pub(crate) use ttl::{
+    fallible_terms as fallible_terms_of_ttl, may_fail as ttl_may_fail, terms as terms_of_ttl, time_of_all_rows,
+};
 pub use ttl_merges::ttl_merges;
 pub use turns::Turns;
 
@@ -226,6 +228,12 @@ pub(crate) fn propose(env: &Arc<QueryEnv>, command: CatalogCommand) -> Result<Ca
     let effect = env.shared.runtime.clone().block_on(env.shared.proposer.ddl(command))?;
     unload_dropped(env, &effect);
     Ok(effect)
+}
+
+/// The command that gives a table or a dictionary its next definition.
+fn redefinition(present: &TableSchema, next: TableSchema) -> CatalogCommand {
+    let next = TableSchema { version: SchemaVersion(present.version.0 + 1), ..next };
+    CatalogCommand::AlterTable { table: Box::new(next) }
 }
 
 /// The error of a statement that has changed something all the same, and must not simply be sent again.

@@ -217,7 +217,7 @@ impl<'a> Step<'a> {
     fn check(&self, env: &Arc<QueryEnv>, table: &Arc<TableSchema>, earlier: &[Step<'_>]) -> Result<()> {
         let Action::Change(filter, values) = &self.action else { return Ok(()) };
         with_binder(env, |b| {
-            b.changed(table, &self.meant.values, filter, &updates(table, values)?)?;
+            b.changed(table, &self.meant.values, filter, &updates(table, values)?, Readers::Follow)?;
             let read = read_by_subqueries(b, table);
             let sees = read.iter().any(|columns| earlier.iter().any(|step| step.may_change(table, columns)));
             refuse(sees, "in a later command of one ALTER a subquery over what an earlier one changes")
@@ -445,7 +445,7 @@ fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, col
         let differs = if in_all { "1".to_string() } else { format!("CAST({text}, {ty}) IS DISTINCT FROM {own}") };
         let filter = expression_of(&differs)?;
         let value = expression_of(text)?;
-        b.changed_with(now, &meant.values, &filter, &[(column.id, &value)], Readers::Stay).map(Some)
+        b.changed(now, &meant.values, &filter, &[(column.id, &value)], Readers::Stay).map(Some)
     })
 }
 
@@ -463,7 +463,7 @@ fn clear(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, ids: &[Co
             return Ok(None);
         }
         let values: Vec<(ColumnId, &ast::Expr)> = values.iter().map(|(id, value)| (*id, value)).collect();
-        b.changed(now, &meant.values, &all, &values).map(Some)
+        b.changed(now, &meant.values, &all, &values, Readers::Follow).map(Some)
     })
 }
 
@@ -485,7 +485,7 @@ fn mutate(
     values: &[(ast::Ident, ast::Expr)],
 ) -> Result<()> {
     rewrite(env, table, meant, |b, now| {
-        let placed = b.changed(now, &meant.values, filter, &updates(now, values)?)?;
+        let placed = b.changed(now, &meant.values, filter, &updates(now, values)?, Readers::Follow)?;
         reads_as_named(env, b, table)?;
         Ok(Some(placed))
     })

@@ -11,6 +11,7 @@ use super::older_rows::{is_computed, store_older};
 use super::readers::in_declared_key;
 use super::tenants::for_each_tenant;
 use super::ttl::Occasion;
+use crate::bind::changed::Readers;
 use crate::bind::table::find_any_table;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, run};
@@ -288,7 +289,9 @@ fn clean_up(env: &Arc<QueryEnv>, table: &TableSchema, partition: &Meant, last: &
         let mut name = String::new();
         quote_ident(&mut name, column);
         let is_marked = expression_of(&name)?;
-        let marked = with_binder(env, |b| b.unhidden(|| b.changed(&schema, &partition.values, &is_marked, &[])))?;
+        let marked = with_binder(env, |b| {
+            b.unhidden(|| b.changed(&schema, &partition.values, &is_marked, &[], Readers::Follow))
+        })?;
         run::feed(env, marked.bound, &mut |batch| changes.add(&batch).map(|()| true))?;
         done = changes.propose(env, &schema, &[], true)?;
     }

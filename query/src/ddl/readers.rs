@@ -36,19 +36,21 @@ pub(super) fn is_among(columns: &[ColumnDef], read: &[String], column: &ColumnDe
 /// Whether an expression over these columns reads that one.
 pub(crate) fn reads_column(columns: &[ColumnDef], text: &str, column: &ColumnDef) -> bool {
     reads(text, &column.name) && expression_of(text).is_ok_and(|e| is_among(columns, &columns_read(&e), column))
+        || reads_nested(columns, text, column)
 }
 
-/// Whether an expression names the whole of the column's Nested.
-fn reads_nested(text: &str, column: &ColumnDef) -> bool {
+/// Whether an expression names the whole of the column's Nested, and no column is called so.
+fn reads_nested(columns: &[ColumnDef], text: &str, column: &ColumnDef) -> bool {
     let Some(nested) = nested_of(column).filter(|nested| reads(text, nested)) else { return false };
-    expression_of(text).is_ok_and(|e| columns_read(&e).iter().any(|name| name == nested))
+    columns.iter().all(|c| c.hidden || *c.name != *nested)
+        && expression_of(text).is_ok_and(|e| columns_read(&e).iter().any(|name| name == nested))
 }
 
 /// The columns that some expressions read, also by way of the defaults of these.
 pub(crate) fn inputs<'t>(t: &'t TableSchema, mut texts: Vec<&'t str>) -> Vec<&'t ColumnDef> {
     let (mut read, mut unread): (_, Vec<&ColumnDef>) = (Vec::new(), t.columns.iter().collect());
     while let Some(at) =
-        unread.iter().position(|c| texts.iter().any(|text| reads(text, &c.name) || reads_nested(text, c)))
+        unread.iter().position(|c| texts.iter().any(|text| reads(text, &c.name) || reads_nested(&t.columns, text, c)))
     {
         let column = unread.swap_remove(at);
         texts.extend(column.default.as_deref());

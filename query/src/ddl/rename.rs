@@ -2,7 +2,7 @@
 
 use super::columns::refuse;
 use super::turns::{self, Subject};
-use super::{dictionary, propose, replica};
+use super::{dictionary, propose, redefinition, replica};
 use crate::engine::execute::Outcome;
 use crate::exec::QueryEnv;
 use crate::sql::ast::{ObjectKind, RenameStatement, TableName};
@@ -24,7 +24,7 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
             let (tables, owners) = (env.shared.catalog.tables(&from), replica::owners(env, |_| true));
             super::dependents::none_of_each(env, &tables)?;
             for table in &tables {
-                following.extend(dictionary::moved_to(env, table, &to)?.map(|next| replica::alter(table, next)));
+                following.extend(dictionary::moved_to(env, table, &to)?.map(|next| redefinition(table, next)));
             }
             for table in
                 tables.into_iter().chain(env.shared.catalog.detached(&from)).filter(|t| owners.contains(&t.table_ref()))
@@ -80,7 +80,7 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
         if let Some(table) = table
             && let Some(next) = dictionary::moved_to(env, table, &name.database)?
         {
-            following.push(replica::alter(table, next.clone()));
+            following.push(redefinition(table, next.clone()));
             *table = Arc::new(next);
         }
     }

@@ -2,13 +2,13 @@
 //!
 //! Invariant: all have the same columns and clauses, and the rows are there as long as any of them.
 
-use super::propose;
+use super::{propose, redefinition};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, ExprKind, Literal};
 use crate::sql::expression_of;
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{TableRef, TableSchema, ViewDef};
-use olly_types::{Code, Error, Result, SchemaVersion};
+use olly_types::{Code, Error, Result};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -107,12 +107,6 @@ fn standing_for(owner: &TableSchema, own: &TableSchema) -> TableSchema {
     }
 }
 
-/// The command that gives a table its next definition.
-pub(super) fn alter(present: &TableSchema, next: TableSchema) -> CatalogCommand {
-    let next = TableSchema { version: SchemaVersion(present.version.0 + 1), ..next };
-    CatalogCommand::AlterTable { table: Box::new(next) }
-}
-
 /// The table under another name.
 pub(super) fn named(table: &TableSchema, name: &TableRef) -> TableSchema {
     TableSchema { database: Arc::clone(&name.database), name: Arc::clone(&name.name), ..table.clone() }
@@ -123,7 +117,7 @@ pub(super) fn following(env: &QueryEnv, before: &TableRef, owner: &TableSchema) 
     if !owner.engine.is_replicated() {
         return Vec::new();
     }
-    others(env, before).iter().map(|t| alter(t, standing_for(owner, t))).collect()
+    others(env, before).iter().map(|t| redefinition(t, standing_for(owner, t))).collect()
 }
 
 /// A command as one with those that follow it: a crash between them would leave replicas without their rows. They come first, since a
@@ -174,8 +168,8 @@ pub(super) fn left_to_others(env: &Arc<QueryEnv>, table: &TableSchema) -> Result
         CatalogCommand::DropTable { database: Arc::clone(&new.database), name: Arc::clone(&new.name), if_exists: true };
     let rename = CatalogCommand::RenameTables { moves: vec![(old, new.clone())], exchange: false };
     let owner = named(table, &new);
-    let mut steps: Vec<_> = others.iter().skip(1).map(|t| alter(t, standing_for(&owner, t))).collect();
-    steps.push(alter(table, TableSchema { engine_arguments: heir.engine_arguments.clone(), ..table.clone() }));
+    let mut steps: Vec<_> = others.iter().skip(1).map(|t| redefinition(t, standing_for(&owner, t))).collect();
+    steps.push(redefinition(table, TableSchema { engine_arguments: heir.engine_arguments.clone(), ..table.clone() }));
     steps.extend([drop, rename]);
     propose(env, CatalogCommand::Together(steps))?;
     Ok(true)

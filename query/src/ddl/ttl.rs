@@ -258,10 +258,19 @@ pub(crate) fn terms(t: &TableSchema) -> Result<Vec<ast::Expr>> {
 }
 
 /// Those of them that may fail for a row: stored, it would keep its partition from expiring.
-/// Most tables have one element, by which the store drops parts. That cannot fail, and is not parsed for each INSERT and request.
 pub(crate) fn fallible_terms(t: &TableSchema) -> Result<Vec<ast::Expr>> {
-    let is_plain = |text: &str| t.ttl.is_some() && text == t.ttl_text && !text.contains(',');
-    terms_of(all(t).into_iter().filter(|text| !is_plain(text)))
+    terms_of(fallible(t))
+}
+
+/// Whether there are such, without parsing any.
+pub(crate) fn may_fail(t: &TableSchema) -> bool {
+    fallible(t).next().is_some()
+}
+
+/// The texts of a table's TTLs but for the usual one, which cannot fail and is not parsed for each INSERT and request: one element, by
+/// which the store drops parts. A second element needs a comma; a comma of another kind costs only a needless check.
+fn fallible(t: &TableSchema) -> impl Iterator<Item = &str> {
+    all(t).into_iter().filter(|text| t.ttl.is_none() || *text != t.ttl_text || text.contains(','))
 }
 
 /// Whether all that the TTLs of a table name is there for who asks.

@@ -32,6 +32,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "array(a, b, …), [a, b, …]",
         description: "An array of the values.",
         examples: &["SELECT [1, 2]"],
+        plain_result: Some(false),
         infer: array_type,
         eval: make,
         ..BASE

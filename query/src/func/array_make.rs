@@ -55,6 +55,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "replicate(x, a, …)",
         description: "The value as often as the arrays have elements.",
         examples: &["SELECT replicate(1, ['a', 'b', 'c'])"],
+        plain_result: Some(false),
         infer: |a| {
             a[1..].iter().try_for_each(|a| item(&a.ty, "replicate").map(|_| ()))?;
             Ok(Type::array(a[0].ty.clone()))

@@ -68,6 +68,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "emptyArrayToSingle(a)",
         description: "The array, or an array of one default where it is empty.",
         examples: &["SELECT emptyArrayToSingle([])"],
+        plain_result: Some(false),
         infer: |a| item(&a[0].ty, "emptyArrayToSingle").map(|_| a[0].ty.clone()),
         eval: |c| {
             let list = list_of(c, 0)?;

@@ -31,6 +31,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "midpoint",
+        plain_result: Some(true),
         arity: (1, usize::MAX),
         syntax: "midpoint(a, b, …)",
         description: "The mean of numbers or times, towards zero where their common type has no halves; NULLs do not count.",

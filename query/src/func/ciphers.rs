@@ -38,6 +38,7 @@ macro_rules! cipher {
                     )),
                 }
             },
+            infer_uncomputed: Some(|a| a.iter().try_for_each(|a| want_string(&a.ty, $name)).map(|()| $ty)),
             eval: $run,
             ..BASE
         }

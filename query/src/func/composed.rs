@@ -73,6 +73,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "nested(names, a, …)",
         description: "An array of tuples with names, one of each place of the arrays.",
         examples: &["SELECT nested(['a', 'b'], [1, 2], ['x', 'y'])"],
+        plain_result: Some(false),
         infer: |a| type_of(a, nested),
         eval: |c| evaluate(c, nested),
         ..COMPOSED

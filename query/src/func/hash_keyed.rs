@@ -24,6 +24,7 @@ macro_rules! keyed {
             description: concat!($doc, " of the values, of any types, with a key of two UInt64."),
             examples: &[concat!("SELECT hex(", $name, "((toUInt64(1), toUInt64(2)), 'a'))")],
             infer: |a| key_type(a).map(|()| $ty),
+            infer_uncomputed: Some(|_| Ok($ty)),
             eval: |c| keyed(c, $algorithm),
             plain_inside: true,
             ..BASE
@@ -60,6 +61,7 @@ pub const FUNCTIONS: &[Function] = &[
                 }
             }
         },
+        infer_uncomputed: Some(|a| a.iter().try_for_each(|a| want_string(&a.ty, "HMAC")).map(|()| Type::String)),
         eval: |c| {
             let code = code_by(c.constant(0)?.as_ref().and_then(Value::as_bytes).unwrap_or_default())?;
             let (messages, keys) = (Texts::of(c, 1)?, Texts::of(c, 2)?);

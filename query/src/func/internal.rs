@@ -37,6 +37,7 @@ pub const IN_BLOCKS: Function = Function {
     description: "The value, computed for so many rows at once.",
     deterministic: false,
     depends_on_block: |_| true,
+    may_follow_sort: true,
     eval: |c| c.array(0),
     ..INTERNAL
 };

@@ -27,6 +27,7 @@ macro_rules! extract {
             description: $doc,
             examples: &[concat!("SELECT ", $name, "('{\"a\":[1]}', 'a')")],
             infer: |a| path_types(a, a.len(), $name).map(|()| $ty),
+            infer_uncomputed: Some(|_| Ok($ty)),
             eval: |c| values(c, c.args.len(), $any_case, $f),
             ..BASE
         }
@@ -67,6 +68,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Whether the text is JSON.",
         examples: &["SELECT isValidJSON('{}')"],
         infer: |a| json_text(&a[0].ty, "isValidJSON").map(|()| Type::UInt8),
+        infer_uncomputed: Some(|_| Ok(Type::UInt8)),
         eval: |c| {
             let t = plain(c, 0, |c| Texts::of(c, 0))?;
             Ok(flags((0..c.rows).map(|r| Json::parse(t.get(r)).is_some()).collect()))
@@ -139,6 +141,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value in a type.",
         examples: &["SELECT JSONExtract('{\"a\":[1]}', 'a', 'Array(Int8)')"],
         infer: |a| typed(a, "JSONExtract"),
+        infer_uncomputed: Some(|a| named_type(a, "JSONExtract")),
         eval: |c| extract_typed(c, false),
         ..BASE
     },
@@ -149,6 +152,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "JSONExtract with names in any case.",
         examples: &["SELECT JSONExtractCaseInsensitive('{\"A\":1}', 'a', 'Int8')"],
         infer: |a| typed(a, "JSONExtractCaseInsensitive"),
+        infer_uncomputed: Some(|a| named_type(a, "JSONExtractCaseInsensitive")),
         eval: |c| extract_typed(c, true),
         ..BASE
     },
@@ -445,6 +449,11 @@ pub(super) fn write_raw(v: &Json, out: &mut Vec<u8>) {
 
 fn typed(args: &[Arg], name: &str) -> Result<Type> {
     path_types(args, args.len() - 1, name)?;
+    named_type(args, name)
+}
+
+/// The type that the last argument names.
+fn named_type(args: &[Arg], name: &str) -> Result<Type> {
     let Some(Value::Bytes(text)) = args.last().and_then(|a| a.constant.as_ref()) else {
         return Err(Error::new(
             Code::IllegalColumn,

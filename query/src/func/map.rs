@@ -38,6 +38,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "mapKeys(m)",
         description: "Keys in order.",
         examples: &["SELECT mapKeys(map('a', 1))"],
+        plain_result: Some(true),
         infer: |a| sides(&a[0].ty, "mapKeys").map(|(k, _)| Type::array(k)),
         eval: |c| side(c, true),
         ..BASE
@@ -47,6 +48,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "mapValues(m)",
         description: "Values in order.",
         examples: &["SELECT mapValues(map('a', 1))"],
+        plain_result: Some(true),
         infer: |a| sides(&a[0].ty, "mapValues").map(|(_, v)| Type::array(v)),
         eval: |c| side(c, false),
         ..BASE

@@ -60,6 +60,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Waits for each row, at most 3 seconds a block; 0.",
         examples: &["SELECT sleepEachRow(0)"],
         never_constant: |_| true,
+        limited_by_block: true,
         infer: |a| seconds(a, "sleepEachRow"),
         eval: |c| wait(c, true),
         ..BASE
@@ -301,6 +302,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "tupleConcat(t, …)",
         description: "The elements of all tuples.",
         examples: &["SELECT tupleConcat((1, 'a'), (2, 3))"],
+        plain_result: Some(true),
         infer: |a| {
             let mut all = Vec::new();
             for a in a {

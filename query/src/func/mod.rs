@@ -327,12 +327,18 @@ pub struct Function {
     pub depends_on_order: bool,
     /// Of one that is not deterministic: whether, with so many arguments, its answers depend on where blocks begin and end.
     pub depends_on_block: fn(usize) -> bool,
+    /// Its values do not depend on the size of blocks, but whether it fails does.
+    pub limited_by_block: bool,
+    /// Of one that is not deterministic: it draws nothing, and is computed behind a sort and its LIMIT as others are.
+    pub may_follow_sort: bool,
     /// Of a random function: no value of an argument makes it fail, so it may be called for rows that a condition keeps from it.
     pub takes_any_value: bool,
     /// It is cheap and fails on no value (of any type but decimals): evaluating it for all rows costs less than choosing rows.
     pub never_fails: bool,
     /// Whether its result for these arguments is no constant to ClickHouse, even where they all are.
     pub never_constant: fn(&[Expr]) -> bool,
+    /// It gives 0 whatever its arguments are: one value for all rows, and a condition that none meets.
+    pub always_zero: bool,
     /// With one argument ClickHouse takes it off the arguments of `uniq`, as equal results mean equal arguments.
     pub injective: bool,
     /// Whether, for arguments of these types, its answer depends on which are constants: a subquery's constant column is then given to
@@ -346,12 +352,16 @@ pub struct Function {
     pub low_cardinality: LowCardinality,
     /// It is given arrays, tuples and maps without LowCardinality in them. Other functions deal with that, and some are faster by it.
     pub plain_inside: bool,
+    /// Whether its result has no LowCardinality inside. None: as its family has it, which of arrays is so.
+    pub plain_result: Option<bool>,
     /// Fewest and most arguments; checked before `infer` (error 42).
     pub arity: (usize, usize),
     /// Too few arguments are error 35, not 42.
     pub tells_too_few: bool,
     /// Type of the result. Errors: 43 for a wrong argument type, 36 for a wrong value, 44 where a constant is needed.
     pub infer: fn(&[Arg]) -> Result<Type>,
+    /// `infer` without the errors that ClickHouse finds only when it computes: a branch that is never taken has this type.
+    pub infer_uncomputed: Option<fn(&[Arg]) -> Result<Type>>,
     pub eval: fn(&Call<'_>) -> Result<ArrayRef>,
     /// For higher-order functions: the parameter types of the lambda (argument 0) from the types of the other arguments.
     pub lambda_parameters: Option<fn(&[Type]) -> Result<Vec<Type>>>,
@@ -379,9 +389,12 @@ pub const FUNCTION: Function = Function {
     constant_in_query: false,
     depends_on_order: false,
     depends_on_block: |_| false,
+    limited_by_block: false,
+    may_follow_sort: false,
     takes_any_value: false,
     never_fails: false,
     never_constant: |_| false,
+    always_zero: false,
     injective: false,
     sees_constants: None,
     idle_argument: None,
@@ -389,9 +402,11 @@ pub const FUNCTION: Function = Function {
     nulls: Nulls::Propagate,
     low_cardinality: LowCardinality::Dictionary,
     plain_inside: false,
+    plain_result: None,
     arity: (0, usize::MAX),
     tells_too_few: false,
     infer: no_infer,
+    infer_uncomputed: None,
     eval: no_eval,
     lambda_parameters: None,
 };

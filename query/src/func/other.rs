@@ -149,6 +149,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "0, whatever the arguments.",
         examples: &["SELECT ignore(1)"],
         never_constant: |_| true,
+        always_zero: true,
         infer: |_| Ok(Type::UInt8),
         eval: |c| Ok(array(vec![0u8; c.rows])),
         family: Family::Other,
@@ -190,6 +191,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "An error where the value is non-zero.",
         examples: &["SELECT throwIf(0)"],
         never_constant: |_| true,
+        may_follow_sort: true,
         infer: |a| match (&a[0].ty, a.get(1)) {
             (ty, _) if !ty.is_number() => Err(illegal(ty, "throwIf")),
             (_, Some(message)) if !message.ty.is_string() => Err(illegal(&message.ty, "throwIf")),

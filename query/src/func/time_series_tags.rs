@@ -217,6 +217,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "timeSeriesStoreTags(id, tags[, name, value, …])",
         description: "The id; the query remembers the tags of its series.",
         examples: &["SELECT timeSeriesStoreTags(7, [('region', 'eu')], '__name__', 'up')"],
+        plain_result: Some(true),
         infer: |a| {
             if a[0].ty == Type::nullable(Type::Nothing) {
                 return Err(illegal(&a[0].ty, "timeSeriesStoreTags"));

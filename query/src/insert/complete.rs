@@ -2,6 +2,7 @@
 //! MATERIALIZED and key columns.
 
 use super::nested::structure;
+use super::storable::Storable;
 use crate::bind::{Binder, cast};
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
@@ -28,8 +29,6 @@ pub struct Completer {
     fronts: Vec<Completer>,
     /// Per schema column: its expression over the schema's columns by position, cast to its type.
     expressions: Vec<Option<Expr>>,
-    /// The columns that [`Completer::missing_of`] makes.
-    computed: HashSet<ColumnId>,
     /// What each row must satisfy.
     constraints: Vec<(ConstraintDef, Expr)>,
     null_as_default: bool,
@@ -148,7 +147,7 @@ impl Completer {
     }
 
     /// With the expressions of some columns alone: the others are given, or left out.
-    pub(super) fn computing(
+    fn computing(
         env: &Arc<QueryEnv>,
         schema: Arc<TableSchema>,
         is_computed: impl Fn(&ColumnDef) -> bool,
@@ -196,7 +195,6 @@ impl Completer {
             *place = Some(default_of(env, &binder, c, text, &columns)?);
         }
         Ok(Completer {
-            computed: schema.columns.iter().filter(|c| is_computed(c)).map(|c| c.id).collect(),
             schema,
             fronts: Vec::new(),
             expressions,
@@ -267,39 +265,6 @@ impl Completer {
             return Err(Error::new(Code::ViolatedConstraint, text));
         }
         Ok(self.stored(arrays, |_| true))
-    }
-
-    /// Of the columns of a batch, by position, those that [`Completer::missing_of`] reads, and some `others`.
-    pub(super) fn read_of(&self, batch: &Batch, others: &[usize]) -> Result<Vec<Option<ArrayRef>>> {
-        let columns = &self.schema.columns;
-        let is_missing = |def: &ColumnDef| batch.column(def.id).is_none();
-        let computed = columns.iter().zip(&self.expressions).filter(|(def, _)| is_missing(def));
-        let all = computed.filter_map(|(_, e)| e.as_ref()).chain(self.constraints.iter().map(|(_, e)| e));
-        let read: Vec<usize> = all.flat_map(Expr::columns).chain(others.iter().copied()).collect();
-        let nested: Vec<&str> = columns.iter().filter(|def| is_missing(def)).filter_map(structure).collect();
-        // Maps leave their stored form at a cost, so only what is read does.
-        let carried = |(i, def): (usize, &ColumnDef)| {
-            let is_read = read.contains(&i) || structure(def).is_some_and(|name| nested.contains(&name));
-            batch.column(def.id).filter(|_| is_read).map(|c| to_carrier(&c.array, &def.ty)).transpose()
-        };
-        columns.iter().enumerate().map(carried).collect()
-    }
-
-    /// The stored columns that a batch has not, for some `rows` of it, whose `arrays` get them too. `checked` is told for which rows each
-    /// constraint holds.
-    pub(super) fn missing_of(
-        &self,
-        env: &QueryEnv,
-        batch: &Batch,
-        (rows, arrays): (usize, &mut [Option<ArrayRef>]),
-        checked: &mut dyn FnMut(&ConstraintDef, &BooleanBuffer),
-    ) -> Result<Vec<(ColumnId, ArrayRef)>> {
-        let is_missing = |def: &ColumnDef| self.computed.contains(&def.id) && batch.column(def.id).is_none();
-        self.fill(env, rows, arrays, vec![None; self.schema.columns.len()], is_missing)?;
-        for (constraint, condition) in &self.constraints {
-            checked(constraint, &holds(env, constraint, condition, arrays, rows)?);
-        }
-        Ok(self.stored(arrays.to_vec(), is_missing))
     }
 
     fn stored(&self, arrays: Vec<Option<ArrayRef>>, wanted: impl Fn(&ColumnDef) -> bool) -> Vec<(ColumnId, ArrayRef)> {
@@ -481,6 +446,64 @@ impl Completer {
     }
 }
 
+/// For batches that have the same of a table's stored columns, as those of OTLP: makes others, and computes constraints and TTLs.
+pub(super) struct BatchCompleter {
+    completer: Completer,
+    /// The columns that it makes.
+    made: HashSet<ColumnId>,
+    /// Without it the TTLs are not looked at.
+    storable: Option<Storable>,
+}
+
+impl BatchCompleter {
+    /// Makes those of the wanted columns that `like` has not.
+    pub fn new(
+        env: &Arc<QueryEnv>,
+        table: &Arc<TableSchema>,
+        like: &Batch,
+        is_wanted: impl Fn(&ColumnId) -> bool,
+        storable: Option<Storable>,
+    ) -> Result<BatchCompleter> {
+        let missing = table.columns.iter().map(|c| c.id).filter(|id| like.column(*id).is_none());
+        let made: HashSet<ColumnId> = missing.filter(is_wanted).collect();
+        let completer = Completer::computing(env, Arc::clone(table), |c| made.contains(&c.id))?;
+        Ok(BatchCompleter { completer, made, storable })
+    }
+
+    /// Of the columns of a batch, by position, those that [`BatchCompleter::complete`] reads.
+    pub fn read_of(&self, batch: &Batch) -> Result<Vec<Option<ArrayRef>>> {
+        let Completer { schema, expressions, constraints, .. } = &self.completer;
+        let all = expressions.iter().flatten().chain(constraints.iter().map(|(_, e)| e));
+        let read: Vec<usize> =
+            all.chain(self.storable.iter().flat_map(Storable::terms)).flat_map(Expr::columns).collect();
+        let missing = schema.columns.iter().filter(|def| batch.column(def.id).is_none());
+        let nested: Vec<&str> = missing.filter_map(structure).collect();
+        // Maps leave their stored form at a cost, so only what is read does.
+        let carried = |(i, def): (usize, &ColumnDef)| {
+            let is_read = read.contains(&i) || structure(def).is_some_and(|name| nested.contains(&name));
+            batch.column(def.id).filter(|_| is_read).map(|c| to_carrier(&c.array, &def.ty)).transpose()
+        };
+        schema.columns.iter().enumerate().map(carried).collect()
+    }
+
+    /// The stored ones of the columns that it makes. `checked` is told for which rows each constraint holds.
+    pub fn complete(
+        &self,
+        env: &QueryEnv,
+        rows: usize,
+        mut arrays: Vec<Option<ArrayRef>>,
+        mut checked: impl FnMut(&ConstraintDef, &BooleanBuffer),
+    ) -> Result<Vec<(ColumnId, ArrayRef)>> {
+        let (is_made, masks) = (|def: &ColumnDef| self.made.contains(&def.id), vec![None; arrays.len()]);
+        self.completer.fill(env, rows, &mut arrays, masks, is_made)?;
+        for (constraint, condition) in &self.completer.constraints {
+            checked(constraint, &holds(env, constraint, condition, &arrays, rows)?);
+        }
+        self.storable.iter().try_for_each(|storable| storable.check_ttl(rows, &arrays))?;
+        Ok(self.completer.stored(arrays, is_made))
+    }
+}
+
 fn is_time(ty: &Type) -> bool {
     matches!(ty.base(), Type::DateTime(_) | Type::DateTime64(..))
 }
@@ -504,7 +527,9 @@ fn holds(
         let text = format!("Constraint `{}` does not return a value of type UInt8", constraint.name);
         return Err(Error::new(Code::UnsupportedMethod, text));
     }
-    let values = eval(condition, &inputs(arrays), rows, &env.context)?.into_array(rows)?;
+    // The name comes first: a sender of OTLP is told the beginning alone.
+    let named = |e: Error| Error { message: format!("Constraint `{}`: {}", constraint.name, e.message), ..e };
+    let values = eval(condition, &inputs(arrays), rows, &env.context).map_err(named)?.into_array(rows)?;
     let values = arrow::compute::cast(&values, &arrow::datatypes::DataType::UInt8).map_err(crate::expr::internal)?;
     let values = values.as_primitive::<UInt8Type>();
     Ok(BooleanBuffer::collect_bool(rows, |i| values.is_valid(i) && values.value(i) == 1))

@@ -4,11 +4,11 @@
 //! Invariant: a table that is as OTLP made it costs nothing here.
 
 use super::arrival;
-use super::complete::Completer;
+use super::complete::BatchCompleter;
 use super::storable::Storable;
 use super::views::{Followers, are_followed, weigh, with_rows_of_views};
 use super::write::stored;
-use crate::ddl::{fallible_terms_of_ttl, inputs, key_reads, terms_of_ttl};
+use crate::ddl::{inputs, key_reads, terms_of_ttl, ttl_may_fail};
 use crate::engine::Engine;
 use crate::engine::execute::server_env;
 use crate::exec::{Ending, QueryEnv};
@@ -22,7 +22,6 @@ use olly_types::port::{CatalogView, Cause, Completed, Derive, InsertPipeline, Vi
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, TableId, limits};
 use std::collections::HashMap;
-use std::collections::hash_map::Entry;
 use std::ops::Range;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
@@ -96,8 +95,7 @@ fn settle_trace_times(catalog: &dyn CatalogView, block: &mut WriteBlock) -> Vec<
 /// The section's table, if it has constraints, a TTL that may fail, columns that the section has not, or other keys than it has.
 fn altered_table(catalog: &dyn CatalogView, section: &Section) -> Option<Arc<TableSchema>> {
     let table = catalog.table_by_id(section.table)?;
-    let has_checks = table.constraints.iter().any(|c| !c.assume)
-        || fallible_terms_of_ttl(&table).is_ok_and(|terms| !terms.is_empty());
+    let has_checks = table.constraints.iter().any(|c| !c.assume) || ttl_may_fail(&table);
     let has_more = table.stored_columns().count() != section.batch.columns.len();
     (has_checks || has_more || !keys_of_other_zones(&table).is_empty()).then_some(table)
 }
@@ -134,19 +132,14 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
             let stale = keys_of_other_zones(&table);
             section.batch.columns.retain(|c| !stale.contains(&c.id));
             // All sections of a table's version have the same columns.
-            let is_missing = |c: &ColumnDef| section.batch.column(c.id).is_none();
-            let (completer, storable) = match completers.entry((table.id, table.version)) {
-                Entry::Occupied(known) => &*known.into_mut(),
-                Entry::Vacant(new) => {
-                    let completer = Completer::computing(env, Arc::clone(&table), is_missing).ok();
-                    &*new.insert((completer, Storable::of(env, &table).ok()))
-                }
-            };
-            let storable = storable.as_ref();
-            let whole = |batch: &Batch| Completion::of(env, completer.as_ref()?, storable, batch).ok();
+            let (completer, storable) = &*completers.entry((table.id, table.version)).or_insert_with(|| {
+                let storable = Storable::of(env, &table).ok();
+                (BatchCompleter::new(env, &table, &section.batch, |_| true, storable.clone()).ok(), storable)
+            });
+            let whole = |batch: &Batch| Completion::of(env, &table, completer.as_ref()?, batch).ok();
             let (mut completion, mut violated) = (whole(&section.batch), Vec::new());
             if completion.is_none()
-                && let Some(failed) = take_failing(env, &table, storable, &mut section.batch)?
+                && let Some(failed) = take_failing(env, &table, storable.clone(), &mut section.batch)?
             {
                 violated.push(failed);
                 completion = whole(&section.batch);
@@ -159,9 +152,9 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
                     let numbers = table.numbered.into_iter().chain(table.fold.as_ref().map(|fold| fold.arrival));
                     let (read, kept) =
                         (read_by_checks(&table, &[]), stale.into_iter().chain(numbers).collect::<Vec<_>>());
-                    let is_needed = |c: &ColumnDef| read.contains(&c.id) || kept.contains(&c.id);
-                    let checks = Completer::computing(env, Arc::clone(&table), is_needed)?;
-                    let mut checked = Completion::of(env, &checks, None, &section.batch)?;
+                    let is_needed = |id: &ColumnId| read.contains(id) || kept.contains(id);
+                    let checks = BatchCompleter::new(env, &table, &section.batch, is_needed, None)?;
+                    let mut checked = Completion::of(env, &table, &checks, &section.batch)?;
                     checked.added.columns.retain(|c| kept.contains(&c.id));
                     checked
                 }
@@ -187,16 +180,15 @@ fn read_by_checks(table: &TableSchema, others: &[String]) -> Vec<ColumnId> {
 fn take_failing(
     env: &Arc<QueryEnv>,
     table: &Arc<TableSchema>,
-    storable: Option<&Storable>,
+    storable: Option<Storable>,
     batch: &mut Batch,
 ) -> Result<Option<Violation>> {
     let read = read_by_checks(table, &terms_of_ttl(table)?.iter().map(format_expr).collect::<Vec<_>>());
-    let Ok(checks) = Completer::computing(env, Arc::clone(table), |c| read.contains(&c.id)) else { return Ok(None) };
-    let all = checks.read_of(batch, &storable.map(Storable::read_by_ttl).unwrap_or_default())?;
+    let Ok(checks) = BatchCompleter::new(env, table, batch, |id| read.contains(id), storable) else { return Ok(None) };
+    let all = checks.read_of(batch)?;
     let compute = |rows: &Range<usize>| {
-        let mut arrays: Vec<_> = all.iter().map(|a| Some(a.as_ref()?.slice(rows.start, rows.len()))).collect();
-        checks.missing_of(env, batch, (rows.len(), &mut arrays), &mut |_, _| {})?;
-        storable.map_or(Ok(()), |storable| storable.check_ttl(rows.len(), &arrays))
+        let arrays = all.iter().map(|a| Some(a.as_ref()?.slice(rows.start, rows.len()))).collect();
+        checks.complete(env, rows.len(), arrays, |_, _| {}).map(drop)
     };
     if compute(&(0..0)).is_err() {
         return Ok(None);
@@ -246,11 +238,9 @@ struct Completion {
 }
 
 impl Completion {
-    fn of(env: &QueryEnv, completer: &Completer, storable: Option<&Storable>, batch: &Batch) -> Result<Completion> {
-        let table = &completer.schema;
+    fn of(env: &QueryEnv, table: &TableSchema, completer: &BatchCompleter, batch: &Batch) -> Result<Completion> {
         let (mut kept, mut violations) = (BooleanBuffer::new_set(batch.rows), Vec::new());
-        let mut arrays = completer.read_of(batch, &storable.map(Storable::read_by_ttl).unwrap_or_default())?;
-        let mut added = completer.missing_of(env, batch, (batch.rows, &mut arrays), &mut |constraint, holds| {
+        let mut added = completer.complete(env, batch.rows, completer.read_of(batch)?, |constraint, holds| {
             let before = kept.count_set_bits();
             kept &= holds;
             let rows = (before - kept.count_set_bits()) as u64;
@@ -262,7 +252,6 @@ impl Completion {
                 });
             }
         })?;
-        storable.map_or(Ok(()), |storable| storable.check_ttl(batch.rows, &arrays))?;
         if table.fold.is_some() {
             arrival::stamp(table, &mut added, arrival::numbers(env.shared.clock.now(), batch.rows))?;
         }

@@ -10,10 +10,11 @@ use crate::sql::display::format_expr;
 use arrow::array::ArrayRef;
 use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, TableSchema};
-use olly_types::{ColumnId, Error, Result};
+use olly_types::{Code, ColumnId, Error, Result};
 use std::sync::Arc;
 
 /// What a table asks of its rows beside its constraints.
+#[derive(Clone)]
 pub(super) struct Storable {
     table: Arc<TableSchema>,
     /// Terms of its TTLs over its columns by position, each with its text; and the server's settings, by which they are computed.
@@ -51,14 +52,19 @@ impl Storable {
         self.check_ttl(rows, &self.table.columns.iter().map(values_of).collect::<Vec<_>>())
     }
 
-    /// The positions of the columns that [`Storable::check_ttl`] reads.
-    pub fn read_by_ttl(&self) -> Vec<usize> {
-        self.ttl.iter().flat_map(|(terms, _)| terms).flat_map(|(term, _)| term.columns()).collect()
+    /// What [`Storable::check_ttl`] computes.
+    pub fn terms(&self) -> impl Iterator<Item = &Expr> {
+        self.ttl.iter().flat_map(|(terms, _)| terms).map(|(term, _)| term)
     }
 
     /// `arrays`: the table's columns by position.
     pub fn check_ttl(&self, rows: usize, arrays: &[Option<ArrayRef>]) -> Result<()> {
         let Some((terms, server)) = &self.ttl else { return Ok(()) };
+        // Also for no rows, or the fault would pass for that of each row.
+        let lacking = self.terms().flat_map(Expr::columns).find(|i| arrays.get(*i).is_none_or(Option::is_none));
+        if let Some(def) = lacking.and_then(|i| self.table.columns.get(i)) {
+            return Err(Error::new(Code::LogicalError, format!("complete rows lack column {}", def.name)));
+        }
         let values = inputs(arrays);
         for (term, text) in terms {
             let named = |e: Error| Error { message: format!("{} (TTL {text})", e.message), ..e };

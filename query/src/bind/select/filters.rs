@@ -430,7 +430,8 @@ fn reads_early(table: &ast::TableExpr, source: &Source, s: &Scope<'_>) -> Result
 /// The rows that a condition leaves. `place`: the clause, for messages.
 pub(in crate::bind) fn filter(mut plan: Plan, predicate: Expr, place: &str) -> Result<Plan> {
     // No row meets `ignore`, so that none is read: also not of a source without end.
-    let is_never_met = predicate.operands("and").iter().any(|e| e.call("ignore").is_some());
+    let is_zero = |e: &Expr| matches!(&e.kind, ExprKind::Call { function, .. } if function.always_zero);
+    let is_never_met = predicate.operands("and").into_iter().any(is_zero);
     let predicate = if is_never_met { flag(false) } else { crate::bind::in_set::plain_membership(predicate) };
     let base = predicate.ty.base();
     if !base.is_number() && *base != Type::Nothing {

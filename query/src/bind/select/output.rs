@@ -289,8 +289,7 @@ fn behind_sort(
         let mut random = false;
         e.visit(&mut |x| {
             if let ExprKind::Call { function, .. } = &x.kind {
-                let is_spared = ["throwIf", crate::func::internal::IN_BLOCKS.name].contains(&function.name);
-                random |= !function.deterministic && !function.depends_on_order && !is_spared;
+                random |= !function.deterministic && !function.depends_on_order && !function.may_follow_sort;
             }
         });
         let stays = needed.contains(&c.id) || random || !goes(e);
