@@ -98,7 +98,8 @@ fn queries_wait_for_memory_that_another_has() {
         }
     };
     db.block_on(async {
-        // The first keeps the turn for as long as nobody polls it, like one that runs long before its first row.
+        // The first keeps the turn for as long as nobody polls it, like one that runs long before its first row. So the second
+        // waits out its patience of 20 s.
         let mut first = std::pin::pin!(late());
         tokio::select! {
             _ = &mut first => panic!("it did not wait"),

@@ -4,7 +4,7 @@ use super::subcolumns::subcolumns;
 use super::ttl;
 use crate::insert::nested_of;
 use crate::sql::expression_of;
-use crate::sql::rewrite::{columns_read, is_within};
+use crate::sql::rewrite::{columns_read, inline_aliases, is_within};
 use olly_types::ColumnId;
 use olly_types::schema::{ColumnDef, TableSchema};
 use std::sync::Arc;
@@ -39,11 +39,12 @@ pub(crate) fn reads_column(columns: &[ColumnDef], text: &str, column: &ColumnDef
         || reads_nested(columns, text, column)
 }
 
-/// Whether an expression names the whole of the column's Nested, and no column is called so.
+/// Whether an expression names the whole of the column's Nested, and no column or alias is called so.
 fn reads_nested(columns: &[ColumnDef], text: &str, column: &ColumnDef) -> bool {
     let Some(nested) = nested_of(column).filter(|nested| reads(text, nested)) else { return false };
     columns.iter().all(|c| c.hidden || *c.name != *nested)
-        && expression_of(text).is_ok_and(|e| columns_read(&e).iter().any(|name| name == nested))
+        && expression_of(text)
+            .is_ok_and(|mut e| inline_aliases(&mut e).is_err() || columns_read(&e).iter().any(|name| name == nested))
 }
 
 /// The columns that some expressions read, also by way of the defaults of these.

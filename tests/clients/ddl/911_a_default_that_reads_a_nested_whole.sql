@@ -15,3 +15,9 @@ CREATE TABLE u (k UInt8, n UInt8, `n.a` Array(UInt8), twice UInt16 MATERIALIZED 
 ALTER TABLE u DROP COLUMN `n.a`;
 INSERT INTO u VALUES (1, 2);
 SELECT *, twice FROM u;
+
+-- Nor where an alias has it.
+CREATE TABLE b (k UInt8, `n.x` Array(UInt8), m UInt64 DEFAULT (k + 1 AS n) * n) ENGINE = MergeTree ORDER BY k;
+ALTER TABLE b DROP COLUMN `n.x`;
+INSERT INTO b (k) VALUES (2);
+SELECT * FROM b;
