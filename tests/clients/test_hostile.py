@@ -220,6 +220,7 @@ def test_small_queries_run_beside_long_evaluations(own, capsys):
         ended = time.monotonic() - killed
     until(lambda: idle(server), 10, "all threads of killed queries left")
     assert ended < 2 * GRACE, ended
+    assert server.peak_mib() <= PEAK_MIB
     with capsys.disabled():
         print(f"\nhostile: beside 20 long evaluations a small query took {1000 * max(took):.0f} ms at most; killed, all ended after {ended:.1f} s")
 
