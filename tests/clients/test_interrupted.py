@@ -194,7 +194,9 @@ def queued(pool, server, sql, database=None):
     name = f"queued {database} {sql.encode().hex()}"
     begun = pool.submit(apart, server, sql, database, query_id=name)
     waits = f"SELECT count() FROM system.processes WHERE query_id = '{name}' AND elapsed > 0.1"
-    until(lambda: server.query(waits) == "1\n", what="a statement that waits for its turn")
+    until(lambda: server.query(waits) == "1\n", what="a statement that has begun")
+    # On a starved machine it may still be on its way to where it waits.
+    until(server.is_idle, what="a statement that waits for its turn")
     return begun
 
 

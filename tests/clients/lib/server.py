@@ -132,6 +132,14 @@ class Server:
         """The processor time that the process took so far, by its own clock, which counts in nanoseconds."""
         return time.clock_gettime(~self.pid << 3 | 2)
 
+    def is_idle(self):
+        """Whether all its threads sleep: one that lacks a processor or waits for the disk does not."""
+        for stat in pathlib.Path(f"/proc/{self.pid}/task").glob("*/stat"):
+            with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+                if stat.read_text().rpartition(")")[2].split()[0] in "RD":
+                    return False
+        return True
+
     def client(self, **options):
         return Http(self.address["clickhouse-http"], **options)
 
