@@ -88,7 +88,8 @@ def run(options, pair, functions):
         if time.monotonic() - said > SAID_EACH:
             said = time.monotonic()
             print(f"-- {where}; {len(suite.findings)} differences", flush=True)
-    print(*suite.summary(), f"{len(suite.findings)} unlisted differences, seed {options.seed}", sep="\n")
+    known = f"{len(conform.listed())} listed differences; docs/known-problems.md has {conform.undecided()} rows of others"
+    print(*suite.summary(), known, f"{len(suite.findings)} unlisted differences, seed {options.seed}", sep="\n")
     return 1 if suite.findings else 0
 
 

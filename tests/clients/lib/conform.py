@@ -32,6 +32,13 @@ def listed():
     return [re.compile(pattern, re.S) for pattern in patterns]
 
 
+def undecided():
+    """How many rows docs/known-problems.md has of answers that differ. No run finds fault with these: the generators miss them or leave them out."""
+    page = (ROOT / "docs" / "known-problems.md").read_text(encoding="utf-8")
+    section = page.partition("\n## Answers that differ")[2].partition("\n## ")[0]
+    return len(re.findall(r"^\| (?!what \||---)", section, re.M))
+
+
 class Conformance:
     """`functions` maps names to whether they are aggregates. `say` prints a line. Hard values are without the columns to `leave` out.
     The file `log` gets the queries that are neither equal nor refused by both with one code, and the calls that they refuse with different ones."""
