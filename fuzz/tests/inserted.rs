@@ -1,7 +1,7 @@
-//! Inserted data in every input format, over columns of every kind.
+//! Inserted data in every input format, over columns of every kind; and the columns and the format that it tells by itself.
 
 use futures::executor::block_on;
-use olly_compat_clickhouse::format::{FORMATS, FormatOptions, Summary, reader, writer};
+use olly_compat_clickhouse::format::{FORMATS, FormatOptions, Summary, columns_of, detect, reader, writer};
 use olly_compat_clickhouse::input::{Held, Slice};
 use olly_fuzz::Target;
 use olly_types::budget::Budget;
@@ -102,9 +102,13 @@ fn run(target: &str, wanted: impl Fn(&str) -> bool) {
         b"\"data\":",
         b"1e999",
     ];
+    let mut inferring = FormatOptions::default();
+    inferring.infer.message_pack_columns = COLUMNS.len() as u64;
     Target::new(target, seeds).words(words).run(|input| {
         let Some((choice, data)) = input.split_first() else { return };
         let name = inputs[usize::from(*choice) % inputs.len()];
+        drop(columns_of(name, data, &inferring, &mut Budget::root(16 << 20).empty()));
+        drop(detect(data, &inferring, &mut Budget::root(16 << 20).empty()));
         let header = if usize::from(*choice) / inputs.len() % 4 == 3 { &empty[..] } else { &columns };
         let Ok(mut blocks) = reader(name, header, &FormatOptions::default()) else { return };
         // What a body may unpack to is bounded by its query's memory.

@@ -184,15 +184,6 @@ def test_a_distributed_table_shows_its_names_as_texts(db):
         assert db.one("SELECT count() FROM d") == 0
 
 
-def test_a_cleared_column_of_a_memory_table_has_its_default(db):
-    """ClickHouse leaves the values."""
-    db.query("CREATE OR REPLACE TABLE cleared (k UInt8, a UInt8 DEFAULT 5) ENGINE = Memory")
-    db.query("ALTER TABLE cleared ADD COLUMN b UInt8 DEFAULT 6")
-    db.query("INSERT INTO cleared VALUES (1, 9, 9)")
-    db.query("ALTER TABLE cleared CLEAR COLUMN a, CLEAR COLUMN b")
-    assert db.rows("SELECT * FROM cleared") == [[1, 5, 6]]
-
-
 @pytest.mark.parametrize("text, code, told", [("", 32, "an empty or incomplete text"), ("x", 6, "'x'")])
 def test_a_value_that_has_no_other_type_is_told_with_its_column(ask, text, code, told):
     ask(f"CREATE TABLE t ENGINE = MergeTree ORDER BY () AS SELECT '{text}' AS s")

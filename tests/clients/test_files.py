@@ -33,6 +33,19 @@ def test_what_was_written_is_read_back(db, name):
     assert db.rows(f"SELECT _row_number FROM file('{path}', '{fmt}') WHERE n > 2 ORDER BY n") == [[3], [4]]
 
 
+@pytest.mark.parametrize("fmt", ["Parquet", "Arrow", "ArrowStream", "Avro", "Native", "BSONEachRow", "TSVWithNames"])
+def test_a_name_without_an_ending_is_read_by_what_the_file_holds(db, fmt):
+    path = f"bare/{db.database}/{fmt}"
+    db.query(f"INSERT INTO FUNCTION file('{path}', {fmt}) {ROWS}")
+    assert db.rows(f"SELECT * FROM file('{path}') ORDER BY n") == SEEN
+    assert refused(db, f"INSERT INTO FUNCTION file('{path}') {ROWS}") == 715
+
+
+def test_avro_has_wide_decimals_and_empty_arrays(db):
+    db.query(f"INSERT INTO FUNCTION file('{db.database}/wide.avro') SELECT toDecimal256(-1.5, 3) AS d, [] AS a, 7 AS n")
+    assert db.rows(f"SELECT toString(d), toTypeName(d), a, n FROM file('{db.database}/wide.avro')") == [["-1.5", "Decimal(76, 3)", [], 7]]
+
+
 @pytest.mark.parametrize("fmt, data, select, stored", [
     ("JSONEachRow", '{"a":1,"s":1.10}', "*", ["1.10", 1]), ("JSONEachRow", '{"s":1.10}', "*", ["1.10", 7]), ("JSONEachRow", '{"x":1,"y":2}', "*", ["", 7]),
     ("CSV", "1.10,2", "*", ["1.10", 2]), ("JSONEachRow", '{"y":1,"x":1.10}', "x, y", ["1.10", 1])])

@@ -254,17 +254,49 @@ def test_a_ttl_that_fails_is_told_and_keeps_no_other_partition(node):
     ("ADD COLUMN until DateTime MATERIALIZED t + toIntervalDay(toUInt8(s)), MODIFY TTL until", "until"),
 ])
 def test_a_new_ttl_that_fails_for_stored_rows_is_named_with_advice_that_works(node, change, named):
-    node.query(f"CREATE TABLE t ({COLUMNS}) ENGINE = MergeTree ORDER BY k")
+    node.query(f"CREATE TABLE t ({COLUMNS}, other UInt8 TTL t + INTERVAL 1 DAY) ENGINE = MergeTree ORDER BY k")
     node.query("INSERT INTO t (k, t, v, s) VALUES (1, '2090-01-01', 1, 'x'), (2, '2090-01-01', 1, 'y'), (3, '2020-01-01', 1, '1')")
     with pytest.raises(QueryError, match="has the new TTL.*updated or deleted") as first:
         node.query(f"ALTER TABLE t {change}")
     with pytest.raises(QueryError) as again:
         node.query("ALTER TABLE t MATERIALIZE TTL")
-    assert f"(TTL {named})" in first.value.body and f"(TTL {named})" in again.value.body
+    for told in (first.value.body, again.value.body):
+        assert f"(TTL {named})" in told and "OrZero" not in told
     node.query("ALTER TABLE t UPDATE s = '1' WHERE s = 'x'")
     node.query("ALTER TABLE t DELETE WHERE s = 'y'")
     node.query("ALTER TABLE t MATERIALIZE TTL")
     assert node.query("SELECT k FROM t WHERE v = 1") == "1\n"
+
+
+def test_writes_name_the_ttl_that_fails_and_do_not_advise_zero_days(node):
+    node.query(f"CREATE TABLE t ({COLUMNS}) ENGINE = MergeTree ORDER BY k TTL t + INTERVAL 1 DAY WHERE v = 7, t + toIntervalDay(toUInt8(s))")
+    node.query("INSERT INTO t (k, t, s) VALUES (1, '2090-01-01', '1')")
+    for write in ("INSERT INTO t (k, t, s) VALUES (2, '2090-01-01', 'x')", "ALTER TABLE t UPDATE s = 'x' WHERE 1"):
+        with pytest.raises(QueryError) as failed:
+            node.query(write)
+        assert "at begin of string (TTL t + toIntervalDay(toUInt8(s)))" in failed.value.body
+
+
+def test_values_expire_beside_those_for_which_their_ttl_fails(node):
+    node.query(f"CREATE TABLE t ({COLUMNS}) ENGINE = MergeTree ORDER BY k")
+    node.query("INSERT INTO t (k, t, v, s) SELECT number, '2020-01-01', 1, if(number % 7 = 3, 'x', '1') FROM numbers(200)")
+    node.query("ALTER TABLE t MODIFY COLUMN v TTL t + toIntervalDay(toUInt8(s)) SETTINGS materialize_ttl_after_modify = 0")
+    assert node.query("SELECT s, v, count() FROM t GROUP BY ALL ORDER BY s") == "1\t0\t171\nx\t1\t29\n"
+
+
+def test_no_setting_by_which_a_ttl_fails_shows_what_has_expired(node):
+    node.query(f"CREATE TABLE t ({COLUMNS}) ENGINE = MergeTree ORDER BY k")
+    node.query("INSERT INTO t (k, v, s) VALUES (100, 1, '1 Jan 2020')")
+    node.query("ALTER TABLE t MODIFY COLUMN v TTL toDateTime(s) + length(range(k)) SETTINGS materialize_ttl_after_modify = 0")
+    for setting in ("cast_string_to_date_time_mode = 'basic'", "function_range_max_elements_in_block = 5"):
+        assert node.query(f"SELECT v FROM t SETTINGS {setting}") == "0\n"
+
+
+def test_a_ttl_that_names_a_nested_whole_keeps_its_arrays(node):
+    """ClickHouse refuses such a TTL."""
+    node.query("CREATE TABLE t (t DateTime, n Nested(a UInt8, b UInt8)) ENGINE = MergeTree ORDER BY () TTL t + toIntervalDay(n[1].1)")
+    with pytest.raises(QueryError, match="breaks the TTL of the table"):
+        node.query("ALTER TABLE t DROP COLUMN n.a")
 
 
 def test_a_ttl_merge_gives_way_to_writes_before_its_last_step(node):

@@ -235,6 +235,7 @@ codes! {
     DictionariesWereNotLoaded = 156 "DICTIONARIES_WAS_NOT_LOADED",
     FunctionNotAllowed = 446 "FUNCTION_NOT_ALLOWED",
     TldListNotFound = 562 "TLD_LIST_NOT_FOUND",
+    TooManyPartitions = 565 "TOO_MANY_PARTITIONS",
     DeduplicationIsNotPossible = 764 "DEDUPLICATION_IS_NOT_POSSIBLE",
     CannotExecutePromqlQuery = 768 "CANNOT_EXECUTE_PROMQL_QUERY",
     FileDoesNotExist = 107 "FILE_DOESNT_EXIST",

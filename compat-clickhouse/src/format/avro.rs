@@ -7,6 +7,7 @@ use crate::block::Block;
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
 use olly_types::text::{Style, print};
+use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type};
 use regex::bytes::Regex;
 use serde_json::{Value as Json, json};
@@ -95,6 +96,7 @@ fn schema(name: &str, ty: &Type, texts: &Regex, count: &mut u32) -> Result<Json>
     let n = *count;
     let decimal = |precision: u8, scale: u8| json!({"type": "bytes", "logicalType": "decimal", "precision": precision, "scale": scale});
     Ok(match ty.carried() {
+        t if *t.base() == Type::Nothing => json!("null"),
         Type::Nullable(t) => json!(["null", schema(name, t, texts, count)?]),
         Type::LowCardinality(t) => schema(name, t, texts, count)?,
         Type::Array(t) => json!({"type": "array", "items": schema(name, t, texts, count)?}),
@@ -120,14 +122,14 @@ fn schema(name: &str, ty: &Type, texts: &Regex, count: &mut u32) -> Result<Json>
         Type::DateTime64(3, _) => json!({"type": "long", "logicalType": "timestamp-millis"}),
         Type::DateTime64(6, _) => json!({"type": "long", "logicalType": "timestamp-micros"}),
         Type::DateTime64(scale, _) => decimal(18, *scale),
-        Type::Decimal(precision, scale) => decimal(*precision, *scale),
+        Type::Decimal(precision, scale) | Type::Wide(Wide::Decimal(precision, scale)) => decimal(*precision, *scale),
         Type::Enum8(m) => {
             json!({"type": "enum", "name": format!("enum8_{n}"), "symbols": m.iter().map(|(s, _)| &**s).collect::<Vec<_>>()})
         }
         Type::Enum16(m) => {
             json!({"type": "enum", "name": format!("enum16_{n}"), "symbols": m.iter().map(|(s, _)| &**s).collect::<Vec<_>>()})
         }
-        Type::Wide(w) if w.is_integer() => {
+        Type::Wide(w) => {
             json!({"type": "fixed", "name": format!("{}{n}", ty.to_string().to_lowercase()), "size": w.bytes()})
         }
         t if t.is_integer() || matches!(t, Type::DateTime(_) | Type::Ipv4) => json!("int"),
@@ -200,6 +202,12 @@ impl Writer for Avro {
     }
 }
 
+/// The place of a value among the members of its Enum. Avro has no way to write another one.
+fn symbol(mut members: impl Iterator<Item = i64>, value: i64) -> Result<i64> {
+    let unknown = || Error::new(Code::BadArguments, format!("Unknown Enum value {value} in Avro output"));
+    members.position(|member| member == value).map(|place| place as i64).ok_or_else(unknown)
+}
+
 fn put(array: &ArrayRef, ty: &Type, row: usize, o: &FormatOptions, out: &mut Vec<u8>) -> Result<()> {
     let wrong = || Error::new(Code::LogicalError, format!("type {ty} is carried as {}", array.data_type()));
     // Little-endian.
@@ -215,6 +223,7 @@ fn put(array: &ArrayRef, ty: &Type, row: usize, o: &FormatOptions, out: &mut Vec
         })
     };
     match ty.carried() {
+        t if *t.base() == Type::Nothing => {}
         Type::Nullable(t) => {
             long(i64::from(!array.is_null(row)), out);
             if !array.is_null(row) {
@@ -255,22 +264,16 @@ fn put(array: &ArrayRef, ty: &Type, row: usize, o: &FormatOptions, out: &mut Vec
         }
         Type::String => bytes(array.as_binary_view_opt().ok_or_else(wrong)?.value(row), out),
         Type::Uuid => bytes(&print(array, row, ty, Style::Raw, &o.text)?, out),
-        Type::Bool | Type::Float32 | Type::Float64 | Type::FixedString(_) | Type::Ipv6 | Type::Wide(_) => {
-            out.extend_from_slice(&raw()?);
-        }
-        Type::Enum8(m) => {
-            let n = integer(true)?;
-            long(m.iter().position(|(_, v)| i64::from(*v) == n).unwrap_or(0) as i64, out);
-        }
-        Type::Enum16(m) => {
-            let n = integer(true)?;
-            long(m.iter().position(|(_, v)| i64::from(*v) == n).unwrap_or(0) as i64, out);
-        }
+        Type::Enum8(m) => long(symbol(m.iter().map(|(_, v)| i64::from(*v)), integer(true)?)?, out),
+        Type::Enum16(m) => long(symbol(m.iter().map(|(_, v)| i64::from(*v)), integer(true)?)?, out),
         Type::DateTime64(3 | 6, _) => long(integer(true)?, out),
-        Type::Decimal(..) | Type::DateTime64(..) => {
+        Type::Decimal(..) | Type::Wide(Wide::Decimal(..)) | Type::DateTime64(..) => {
             let mut b = raw()?;
             b.reverse();
             bytes(&b, out);
+        }
+        Type::Bool | Type::Float32 | Type::Float64 | Type::FixedString(_) | Type::Ipv6 | Type::Wide(_) => {
+            out.extend_from_slice(&raw()?);
         }
         // An int has 32 bits: what is above wraps, as in ClickHouse.
         Type::UInt32 | Type::DateTime(_) | Type::Ipv4 => long(i64::from(integer(false)? as i32), out),

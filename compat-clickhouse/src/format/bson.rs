@@ -1,6 +1,8 @@
 //! BSONEachRow, written and read: a document a row, one behind the other (source: the BSON specification).
 
 use super::FormatOptions;
+use super::guess::InferOptions;
+use super::infer_typed::{Parts, Typed, deeper};
 use super::read::{RowParser, Rows, Step};
 use super::row_binary::{self, fixed, known_member, range, short, take};
 use super::text_read::named;
@@ -16,11 +18,14 @@ const TEXT: u8 = 0x02;
 const DOCUMENT: u8 = 0x03;
 const ARRAY: u8 = 0x04;
 const BINARY: u8 = 0x05;
+const OBJECT_ID: u8 = 0x07;
 const BOOL: u8 = 0x08;
 const TIME: u8 = 0x09;
 const NULL: u8 = 0x0a;
+const PATTERN: u8 = 0x0b;
 const INT32: u8 = 0x10;
 const INT64: u8 = 0x12;
+const OBJECT_ID_BYTES: u8 = 12;
 /// The kind of binary data that a UUID is.
 const UUID: u8 = 4;
 
@@ -233,10 +238,64 @@ fn field<'a>(c: &mut Cursor<'a>) -> Result<Option<(u8, &'a [u8])>> {
         let early = || Error::new(Code::UnknownType, "Unknown BSON type: 0x00");
         return if c.rest().is_empty() { Ok(None) } else { Err(early()) };
     }
+    Ok(Some((kind, terminated(c)?)))
+}
+
+/// A text that a zero ends.
+fn terminated<'a>(c: &mut Cursor<'a>) -> Result<&'a [u8]> {
     let end = c.rest().iter().position(|b| *b == 0).ok_or_else(short)?;
-    let name = take(c, end)?;
+    let text = take(c, end)?;
     c.advance(1);
-    Ok(Some((kind, name)))
+    Ok(text)
+}
+
+/// Whether some data has a whole document with fields at its beginning.
+pub(super) fn begins_with_document(data: &[u8]) -> bool {
+    let skip_all = || -> Result<bool> {
+        let (mut c, mut any) = (inside(&mut Cursor::whole(data))?, false);
+        while let Some((kind, _)) = field(&mut c)? {
+            skip(&mut c, kind)?;
+            any = true;
+        }
+        Ok(any)
+    };
+    skip_all().unwrap_or(false)
+}
+
+/// The types of the values of the next row.
+pub(super) fn see_row(c: &mut Cursor<'_>, seen: &mut Typed, o: &InferOptions) -> Result<()> {
+    let mut c = inside(c)?;
+    while let Some((kind, name)) = field(&mut c)? {
+        seen.see(&String::from_utf8_lossy(name), type_of(&mut c, kind, o, 0)?, o)?;
+    }
+    Ok(())
+}
+
+/// Passes over a value, and tells its type.
+fn type_of(c: &mut Cursor<'_>, kind: u8, o: &InferOptions, depth: usize) -> Result<Option<Type>> {
+    // Binary data has its own kind behind its length.
+    let ty = match (kind, c.rest().get(4).copied()) {
+        (NULL, _) => return Ok(None),
+        (ARRAY | DOCUMENT, _) => {
+            let (mut c, mut parts, depth) = (inside(c)?, Parts::default(), deeper(depth, o)?);
+            while let Some((found, name)) = field(&mut c)? {
+                let name = (kind == DOCUMENT).then(|| String::from_utf8_lossy(name));
+                parts.push(name.as_deref(), type_of(&mut c, found, o, depth)?)?;
+            }
+            return parts.ty(|ty| if kind == ARRAY { Type::array(ty) } else { Type::map(Type::String, ty) });
+        }
+        (BOOL, _) => Type::Bool,
+        (INT32, _) => Type::Int32,
+        (INT64, _) => Type::Int64,
+        (DOUBLE, _) => Type::Float64,
+        (TIME, _) => Type::DateTime64(6, Some("UTC".into())),
+        (OBJECT_ID, _) => Type::FixedString(OBJECT_ID_BYTES.into()),
+        (TEXT | 0x0d | 0x0e, _) | (BINARY, Some(0 | 2)) => Type::String,
+        (BINARY, Some(3 | UUID)) => Type::Uuid,
+        _ => return Err(Error::new(Code::UnknownType, format!("A value of BSON type {kind} is not supported"))),
+    };
+    skip(c, kind)?;
+    Ok(Some(ty))
 }
 
 /// The bytes of a text or of binary data.
@@ -261,8 +320,12 @@ fn skip(c: &mut Cursor<'_>, kind: u8) -> Result<()> {
         DOUBLE | TIME | INT64 | 0x11 => {
             take(c, 8)?;
         }
-        0x07 => {
-            take(c, 12)?;
+        OBJECT_ID => {
+            take(c, OBJECT_ID_BYTES.into())?;
+        }
+        PATTERN => {
+            terminated(c)?;
+            terminated(c)?;
         }
         0x13 => {
             take(c, 16)?;
@@ -310,6 +373,7 @@ fn read(c: &mut Cursor<'_>, kind: u8, ty: &Type, o: &TextOptions, out: &mut Colu
         (NULL, _) if ty.is_nullable() => out.append_null(),
         (NULL, _) if o.null_as_default => out.append_blank(),
         (DOUBLE, t) if t.is_float() => out.append_float(f64::from_le_bytes(fixed(c)?))?,
+        (OBJECT_ID, Type::String | Type::FixedString(_)) => out.append_bytes(take(c, OBJECT_ID_BYTES.into())?)?,
         (BINARY | TEXT | 0x0d | 0x0e, t) => {
             let b = bytes(c, kind)?;
             match t {

@@ -77,6 +77,10 @@ pub struct InferOptions {
     pub numbers_as_strings: bool,
     /// Numbers of different types have none in common.
     pub numbers_apart: bool,
+    /// Nor have any two of numbers, Bools and texts.
+    pub kinds_apart: bool,
+    /// For stored texts: what earlier builds took passes, although ClickHouse refuses it.
+    pub is_lenient: bool,
     /// What is unknown at the end is a text.
     pub incomplete_as_strings: bool,
     /// A column whose values have no type in common, or none that is known in all its parts, is one of texts.
@@ -92,6 +96,8 @@ pub struct InferOptions {
     pub hints: Vec<(String, Type)>,
     /// Names of columns for formats without (`column_names_for_schema_inference`).
     pub names: Vec<String>,
+    /// Values in a row of MsgPack, which does not say it; 0: nobody does.
+    pub message_pack_columns: u64,
     /// Rows that are looked at.
     pub rows: u64,
     /// Bytes that are looked at, up to the end of a row.
@@ -119,6 +125,8 @@ impl Default for InferOptions {
             bools_as_numbers: true,
             numbers_as_strings: true,
             numbers_apart: false,
+            kinds_apart: false,
+            is_lenient: false,
             incomplete_as_strings: true,
             or_texts: false,
             dynamic_arrays: true,
@@ -127,6 +135,7 @@ impl Default for InferOptions {
             all_nullable: None,
             hints: Vec::new(),
             names: Vec::new(),
+            message_pack_columns: 0,
             rows: 25_000,
             bytes: 32 << 20,
             cancel: CancelToken::default(),
@@ -165,6 +174,7 @@ impl What {
             (Int(false), UInt) | (UInt, Int(false)) => UInt,
             (Int(true), UInt) | (UInt, Int(true)) => return None,
             (a, b) if a.is_number() && b.is_number() => Float,
+            (a, b) if o.kinds_apart && a.is_scalar() && !(a.is_text() && b.is_text()) => return None,
             (Bool, n) | (n, Bool) if n.is_number() => return o.bools_as_numbers.then_some(n),
             (a, b) if a.is_time() && b.is_time() => {
                 if a == DateTime64 || b == DateTime64 {
@@ -177,9 +187,10 @@ impl What {
                 return (o.numbers_as_strings || !a.is_number() && !b.is_number()).then_some(String);
             }
             (Array(a), Array(b)) => Array(a.with(*b, o)?.into()),
-            (Map(k, a), Map(l, b)) => {
-                k.beside(*l, o).zip(a.beside(*b, o)).map_or(String, |(keys, values)| Map(keys.into(), values.into()))
-            }
+            (Map(k, a), Map(l, b)) => match k.beside(*l, o).zip(a.beside(*b, o)) {
+                Some((keys, values)) => Map(keys.into(), values.into()),
+                None => return (!o.kinds_apart).then_some(String),
+            },
             (Tuple(a), Tuple(b)) if o.or_texts && a.len() != b.len() => return None,
             (Tuple(mut a), Tuple(b)) => {
                 for (i, (name, guess)) in b.into_iter().enumerate() {

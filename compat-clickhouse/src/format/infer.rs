@@ -11,7 +11,7 @@ use super::json_read::{elements, key, meta};
 use super::regexp::RegexpParser;
 use super::rule::Rule;
 use super::text_read::{escaped_line, row_line, split_fields};
-use super::{Columns, Format, FormatOptions, Head, Kind};
+use super::{Columns, Format, FormatOptions, Head, Kind, bson, infer_typed, message_pack};
 use olly_types::text::{Cursor, read_json_text_as, unescape};
 use olly_types::{Code, Error, Result, Type};
 use std::cell::Cell;
@@ -223,14 +223,55 @@ fn of_object(c: &mut Cursor<'_>, o: &FormatOptions, seen: &mut Seen) -> Result<(
     })
 }
 
-/// An array of a column's values.
-fn of_array(c: &mut Cursor<'_>, o: &FormatOptions, name: &str, seen: &mut Seen) -> Result<()> {
-    seen.see(name, What::Nothing.into(), &o.infer)?;
-    elements(c, b'[', b']', |c| seen.see(name, json(c, o, 0)?, &o.infer))
+/// Documents with an array of values for each column, one after the other: objects if `named`, or else arrays.
+fn of_documents(c: &mut Cursor<'_>, named: bool, o: &FormatOptions, seen: &mut Seen) -> Result<()> {
+    let (open, close) = if named { (b'{', b'}') } else { (b'[', b']') };
+    let mut rows = 0;
+    while c.peek().is_some() && rows < o.infer.rows && c.position() < o.infer.bytes {
+        let (mut at, mut values) = (0, 0);
+        elements(c, open, close, |c| {
+            (at, values) = (at + 1, 0);
+            let name = if named { key(c)? } else { format!("c{at}") };
+            seen.see(&name, What::Nothing.into(), &o.infer)?;
+            elements(c, b'[', b']', |c| {
+                values += 1;
+                seen.see(&name, json(c, o, 0)?, &o.infer)
+            })
+        })?;
+        rows += values;
+        c.skip_space();
+    }
+    let needs_values = |name: &String| !o.infer.is_lenient && o.infer.hints.iter().all(|(hinted, _)| hinted != name);
+    match seen.0.iter().find(|(name, guess)| *guess == Guess::from(What::Nothing) && needs_values(name)) {
+        Some((name, _)) => {
+            Err(Error::new(Code::IncorrectData, format!("Cannot determine type for column '{name}': it has no values")))
+        }
+        None => Ok(()),
+    }
+}
+
+/// Rows in parentheses.
+fn of_values(c: &mut Cursor<'_>, o: &FormatOptions, seen: &mut Seen) -> Result<()> {
+    let among_rows = InferOptions { kinds_apart: !o.infer.is_lenient, ..o.infer.clone() };
+    loop {
+        c.skip_space();
+        c.eat(b',');
+        c.skip_space();
+        if c.peek().is_none() || c.eat(b';') {
+            break;
+        }
+        let Some(Guess { what: What::Tuple(row), .. }) = literal(c, o, 0) else {
+            return Err(Error::new(Code::IncorrectData, "Cannot determine the types of a row of Values"));
+        };
+        seen.row(&[], row.into_iter().map(|(_, g)| g).collect(), &among_rows)?;
+    }
+    let Some((name, _)) = seen.0.iter().find(|(_, guess)| !guess.is_complete()) else { return Ok(()) };
+    let text = format!("Cannot determine type for column '{name}': it contains only Nulls or empty Arrays/Maps");
+    Err(Error::new(Code::IncorrectData, text))
 }
 
 /// The types that stand in `meta`, if the data begins with it.
-fn of_meta(c: &mut Cursor<'_>) -> Result<Option<Vec<(String, Type)>>> {
+pub(super) fn of_meta(c: &mut Cursor<'_>) -> Result<Option<Vec<(String, Type)>>> {
     let start = c.position();
     c.skip_space();
     if c.eat(b'{') {
@@ -303,6 +344,8 @@ fn found(
         Kind::Csv | Kind::Custom | Kind::Tsv { .. } | Kind::JsonCompactEachRow { .. } => {
             return of_fields(format, c, o, seen);
         }
+        Kind::Bson => return infer_typed::columns(c, &o.infer, bson::see_row).map(Some),
+        Kind::MessagePack => return infer_typed::columns(c, &o.infer, message_pack::see_row).map(Some),
         Kind::JsonEachRow { .. } => of_objects(c, o, seen)?,
         Kind::JsonObjectEachRow => elements(c, b'{', b'}', |c| {
             key(c)?;
@@ -312,17 +355,7 @@ fn found(
             Some(columns) => return Ok(Some(columns)),
             None => of_objects(c, o, seen)?,
         },
-        Kind::JsonColumns(Columns::Named) => elements(c, b'{', b'}', |c| {
-            let name = key(c)?;
-            of_array(c, o, &name, seen)
-        })?,
-        Kind::JsonColumns(Columns::Compact) => {
-            let mut at = 0;
-            elements(c, b'[', b']', |c| {
-                at += 1;
-                of_array(c, o, &format!("c{at}"), seen)
-            })?;
-        }
+        Kind::JsonColumns(columns) => of_documents(c, matches!(columns, Columns::Named), o, seen)?,
         Kind::Tskv => {
             let among_rows = InferOptions { numbers_apart: true, ..o.infer.clone() };
             while let Some(row) = escaped_line(c) {
@@ -342,29 +375,7 @@ fn found(
                 seen.row(&[], row, &o.infer)?;
             }
         }
-        Kind::Values => loop {
-            c.skip_space();
-            c.eat(b',');
-            c.skip_space();
-            if c.peek().is_none() || c.eat(b';') {
-                let unknown = seen.0.iter().find(|(_, guess)| !guess.is_complete());
-                return match unknown {
-                    Some((name, _)) => {
-                        let text = format!(
-                            "Cannot determine type for column '{name}': it contains only Nulls or empty Arrays/Maps"
-                        );
-                        Err(Error::new(Code::IncorrectData, text))
-                    }
-                    None => Ok(None),
-                };
-            }
-            match literal(c, o, 0) {
-                Some(Guess { what: What::Tuple(row), .. }) => {
-                    seen.row(&[], row.into_iter().map(|(_, g)| g).collect(), &o.infer)?;
-                }
-                _ => return Err(Error::new(Code::IncorrectData, "Cannot determine the types of a row of Values")),
-            }
-        },
+        Kind::Values => of_values(c, o, seen)?,
         _ => {
             let text = format!(
                 "{} file format doesn't support schema inference. You must specify the structure manually",

@@ -1,5 +1,7 @@
 //! MsgPack, written and read: the values of all columns, row after row (source: the MessagePack specification).
 
+use super::guess::InferOptions;
+use super::infer_typed::{Parts, Typed, deeper};
 use super::read::{RowParser, Rows, Step};
 use super::row_binary::{fixed, known_member, range, short, take};
 use super::write::Writer;
@@ -288,7 +290,10 @@ fn read(c: &mut Cursor<'_>, ty: &Type, null_as_default: bool, out: &mut ColumnBu
         Token::Nil if ty.is_nullable() => out.append_null(),
         Token::Nil if null_as_default => out.append_blank(),
         Token::Nil => return Err(misfit("nil")),
-        Token::Bool(b) if matches!(inner, Type::Bool | Type::UInt8) => out.append_int(i128::from(b))?,
+        Token::Bool(b) if integral => {
+            known_member(i128::from(b), inner)?;
+            out.append_int(i128::from(b))?;
+        }
         Token::Bool(_) => return Err(misfit("bool")),
         Token::Int(n) if integral => {
             known_member(n, inner)?;
@@ -344,6 +349,56 @@ fn read(c: &mut Cursor<'_>, ty: &Type, null_as_default: bool, out: &mut ColumnBu
         }
     }
     Ok(())
+}
+
+/// The types of the values of the next row.
+pub(super) fn see_row(c: &mut Cursor<'_>, seen: &mut Typed, o: &InferOptions) -> Result<()> {
+    let (given, width) = (o.names.len() as u64, o.message_pack_columns);
+    if width == 0 {
+        let text = "You must specify setting input_format_msgpack_number_of_columns to extract table schema from MsgPack data";
+        return Err(Error::new(Code::IncorrectData, text));
+    }
+    if given > 0 && given != width {
+        let text = format!("The number of column names {given} differs with the number of types {width}");
+        return Err(Error::new(Code::IncorrectData, text));
+    }
+    (0..width as usize).try_for_each(|at| {
+        let name = o.names.get(at).cloned().unwrap_or_else(|| format!("c{}", at + 1));
+        seen.see(&name, type_of(c, o, 0)?, o)
+    })
+}
+
+/// Passes over a value, and tells its type.
+fn type_of(c: &mut Cursor<'_>, o: &InferOptions, depth: usize) -> Result<Option<Type>> {
+    let depth = deeper(depth, o)?;
+    Ok(match token(c)? {
+        Token::Nil => None,
+        Token::Bool(_) => Some(Type::UInt8),
+        Token::Int(_) => Some(Type::Int64),
+        Token::Float32(_) => Some(Type::Float32),
+        Token::Float64(_) => Some(Type::Float64),
+        Token::Bytes(_) => Some(Type::String),
+        Token::Extension(UUID, _) => Some(Type::Uuid),
+        Token::Extension(kind, _) => {
+            return Err(Error::new(Code::IncorrectData, format!("Msgpack extension type {kind} is not supported")));
+        }
+        Token::Array(n) => {
+            let mut parts = Parts::default();
+            for _ in 0..n {
+                parts.push(None, type_of(c, o, depth)?)?;
+            }
+            parts.ty(Type::array)?
+        }
+        Token::Map(n) => {
+            // Its first entry speaks for all.
+            let mut first = None;
+            for _ in 0..n {
+                let entry = type_of(c, o, depth)?.zip(type_of(c, o, depth)?);
+                first.get_or_insert(entry);
+            }
+            first.flatten().map(|(key, value)| Type::map(key, value))
+        }
+    })
 }
 
 /// Sixteen bytes, of which `half` reads each eight (see [`UuidForm`]).

@@ -339,6 +339,8 @@ fn infer(s: &Settings) -> Result<InferOptions> {
         incomplete_as_strings: flag("json_infer_incomplete_types_as_strings", true)?,
         or_texts: false,
         numbers_apart: false,
+        kinds_apart: false,
+        is_lenient: false,
         null_tuples_as_seen: false,
         dynamic_arrays: flag("json_infer_array_of_dynamic_from_array_of_different_types", true)?,
         nullable: match s.get("schema_inference_make_columns_nullable") {
@@ -353,6 +355,7 @@ fn infer(s: &Settings) -> Result<InferOptions> {
         },
         hints: hints(s.get("schema_inference_hints").unwrap_or_default()),
         names: names.split(',').map(str::trim).filter(|n| !n.is_empty()).map(str::to_string).collect(),
+        message_pack_columns: s.u64_or("input_format_msgpack_number_of_columns", 0)?,
         rows: s.u64_or("input_format_max_rows_to_read_for_schema_inference", d.rows)?,
         bytes: s.u64_or("input_format_max_bytes_to_read_for_schema_inference", d.bytes as u64)? as usize,
         cancel: d.cancel,

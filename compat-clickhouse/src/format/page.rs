@@ -71,7 +71,7 @@ fn settings(kind: Kind) -> &'static [&'static str] {
         Kind::Native => &["input_format_native_allow_types_conversion"],
         Kind::RowBinary { .. } => &["format_binary_max_string_size", "format_binary_max_array_size"],
         Kind::Bson => &["output_format_bson_string_as_string"],
-        Kind::MessagePack => &["output_format_msgpack_uuid_representation"],
+        Kind::MessagePack => &["output_format_msgpack_uuid_representation", "input_format_msgpack_number_of_columns"],
         Kind::Csv => &[
             "format_csv_delimiter",
             "format_csv_null_representation",
@@ -243,7 +243,8 @@ fn page() -> String {
          `Arrow` and `Parquet` have their index at the end, so that files of up to 1 GiB are held whole, of the query's memory (`ArrowStream` has no such limit).\n\n\
          ## Data without a description\n\
          The table function `format(Name, 'data')` and its DESCRIBE take the columns from the data, as ClickHouse does: from names and types in it, or from its values.\n\
-         Objects become Nullable tuples, their elements in the order of their names. An array of texts and numbers together is refused (it would be `Array(Dynamic)`).\n",
+         Objects become Nullable tuples, their elements in the order of their names. An array of texts and numbers together is refused (it would be `Array(Dynamic)`).\n\
+         Without a name, as in `format('data')` and in `file` of a name without a known ending, the format is told by the data too: Parquet, Arrow, Avro, BSON, Native, Values, JSON, TSKV, and else CSV or TabSeparated, whichever has more columns.\n",
     );
     out
 }

@@ -234,6 +234,7 @@ fn table_row(
     let target = view.and_then(|v| v.target.as_ref()).filter(|_| t.engine == Engine::MaterializedView);
     let query =
         view.filter(|_| matches!(t.engine, Engine::View | Engine::MaterializedView)).map_or("", |v| v.query.as_str());
+    let (sorting_key, primary_key) = olly_query::ddl::shown_keys(t);
     vec![
         s(&t.database),
         s(&t.name),
@@ -254,13 +255,8 @@ fn table_row(
             all.map(|(name, ty)| Value::Tuple(vec![s(name), s(ty)].into())).collect()
         })),
         s(&t.partition_key_text),
-        s(&t.sort_key_text),
-        // `PRIMARY KEY ()` has a clause and no text.
-        s(if t.primary_key_text.is_empty() && t.primary_key_clause.is_empty() {
-            &t.sort_key_text
-        } else {
-            &t.primary_key_text
-        }),
+        s(sorting_key),
+        s(primary_key),
         s(&t.sampling_key_text),
         list(kinds.into_iter().map(s).collect()),
         s(if merge_tree { "default" } else { "" }),

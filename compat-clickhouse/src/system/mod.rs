@@ -133,9 +133,18 @@ impl SystemTables for Tables {
     fn describe(&self, name: &str, data: &[u8], cx: &SystemContext<'_>) -> Result<Vec<(String, Type)>> {
         let mut options = format_options(cx)?;
         options.infer.cancel = cx.cancel.clone();
+        options.infer.is_lenient = cx.is_stored;
         let columns = format::columns_of(name, data, &options, &mut cx.engine.budget.empty());
         cx.cancel.check()?;
         columns
+    }
+
+    fn detect(&self, data: &[u8], cx: &SystemContext<'_>) -> Result<&'static str> {
+        let mut options = format_options(cx)?;
+        options.infer.cancel = cx.cancel.clone();
+        let name = format::detect(data, &options, &mut cx.engine.budget.empty());
+        cx.cancel.check()?;
+        name
     }
 
     fn unpack(&self, compression: &str, data: &[u8], memory: &mut Reservation) -> Result<Vec<u8>> {

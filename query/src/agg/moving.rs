@@ -395,9 +395,6 @@ impl Common {
 /// What ClickHouse's table has of a value that is no plain number.
 fn key_in_table(value: &Value, ty: &Type) -> Result<Vec<u8>> {
     let mut out = Vec::new();
-    if ty.is_wide_integer() {
-        return Err(Error::unsupported(format!("the order of a set of {ty}")));
-    }
     binary(value, ty, true, &mut out)?;
     Ok(out)
 }
@@ -456,6 +453,7 @@ impl Group for Common {
             let values: Vec<Value> = g.ordered().into_iter().map(|(_, v)| v.clone()).collect();
             let keys = match item.is_number() || item.is_enum() {
                 true => Keys::Numbers(bits(&array_of(&values, item)?)?),
+                false if item.is_wide_integer() => Keys::of(&array_of(&values, item)?, item)?,
                 false => {
                     let keys = values.iter().map(|v| key_in_table(v, item)).collect::<Result<Vec<_>>>()?;
                     Keys::Bytes(BinaryViewArray::from_iter_values(keys))

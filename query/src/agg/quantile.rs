@@ -128,7 +128,9 @@ fn value_type(ty: &Type, kind: Kind, name: &str) -> Result<Type> {
     match ty {
         t if t.is_number() && interpolates => Ok(Type::Float64),
         t if t.is_wide_integer() && kind == Kind::Interpolated => Ok(Type::Float64),
-        Type::Wide(w) if kind == Kind::Exact || !w.is_integer() && !interpolates => Ok(ty.clone()),
+        Type::Wide(w) if kind == Kind::Exact || !w.is_integer() && !matches!(kind, Kind::Inclusive | Kind::Exclusive) => {
+            Ok(ty.clone())
+        }
         Type::Date | Type::DateTime(_) if matches!(kind, Kind::Inclusive | Kind::Exclusive) => Ok(Type::Float64),
         t if t.is_number() || t.is_decimal() => Ok(t.clone()),
         t if t.is_temporal() && !matches!(kind, Kind::Inclusive | Kind::Exclusive) => Ok(t.clone()),
@@ -175,7 +177,7 @@ fn create(parameters: &[Value], args: &[Type], kind: Kind, many: bool) -> Result
     let result = value_type(&args[0], kind, "quantile")?;
     let spec = Spec { kind, many, levels, ty: args[0].clone(), result };
     Ok(match &args[0] {
-        Type::Wide(_) if kind != Kind::Interpolated => Grouped::<Wides>::boxed(spec),
+        Type::Wide(w) if kind != Kind::Interpolated || !w.is_integer() => Grouped::<Wides>::boxed(spec),
         ty => ranked_states!(Values, ty, spec),
     })
 }
@@ -205,11 +207,22 @@ fn position(kind: Kind, level: f64, n: usize) -> (usize, Option<f64>) {
     if low == last { (last, None) } else { (low, Some(index - low as f64)) }
 }
 
-/// `a + (b - a) * share`, towards zero.
-fn between(a: i128, b: i128, share: f64) -> i128 {
-    const UNIT: i128 = 1 << 60;
-    let [a, b, share, unit] = [a, b, (share * UNIT as f64) as i128, UNIT].map(i256::from_i128);
-    ((a * unit + (b - a) * share) / unit).as_i128()
+/// `a + (b - a) * share` of a share below 1, exactly and then towards zero. The product may have more than 256 bits, so it is halved
+/// as it is added up, by the share's binary digits from the last one on.
+fn between(a: i256, b: i256, share: f64) -> i256 {
+    let (mut digits, mut places) = (share, 0);
+    while digits.fract() > 0.0 {
+        (digits, places) = (digits * 2.0, places + 1);
+    }
+    let (mut digits, way) = (digits as u64, b.wrapping_sub(a));
+    let (mut part, mut has_rest) = (i256::ZERO, false);
+    for _ in 0..places {
+        let sum = if digits & 1 == 1 { part.wrapping_add(way) } else { part };
+        has_rest |= sum.as_i128() & 1 == 1;
+        (part, digits) = (sum >> 1u8, digits >> 1);
+    }
+    let below = a.wrapping_add(part);
+    if has_rest && below.is_negative() { below.wrapping_add(i256::ONE) } else { below }
 }
 
 /// Brings the values that the levels ask for to the places that they would have if all were sorted.
@@ -305,7 +318,9 @@ impl Mixed for i128 {
         let whole = spots.map(|spot| match spot {
             None => 0,
             Some((value, None | Some((0.0, _)))) => value,
-            Some((value, Some((share, next)))) if is_wide => between(value, next, share),
+            Some((value, Some((share, next)))) if is_wide => {
+                between(i256::from_i128(value), i256::from_i128(next), share).as_i128()
+            }
             Some(spot) => mixed(spot) as i128,
         });
         <i128 as super::whole::Number>::column(whole.collect(), &spec.result)
@@ -413,7 +428,7 @@ impl<T: Spread<Wide: Mixed>> Group for Values<T> {
     }
 }
 
-/// Wide numbers, between which nothing is interpolated. State: 32 bytes of each.
+/// Wide numbers, all of them: only decimals are interpolated. State: 32 bytes of each.
 #[derive(Default)]
 struct Wides(Vec<i256>);
 
@@ -443,9 +458,11 @@ impl Group for Wides {
         let mut out = Vec::with_capacity(groups.len() * spec.levels.len());
         for group in groups.iter_mut() {
             place(&mut group.0, spec, order);
-            out.extend(spec.levels.iter().map(|level| match group.0.len() {
-                0 => i256::ZERO,
-                n => group.0[position(spec.kind, *level, n).0],
+            let (n, at) = (group.0.len(), |place: usize| group.0.get(place).copied().unwrap_or_default());
+            out.extend(spec.levels.iter().map(|level| match (n > 0).then(|| position(spec.kind, *level, n)) {
+                None => i256::ZERO,
+                Some((low, None)) => at(low),
+                Some((low, Some(share))) => between(at(low), at(low + 1), share),
             }));
         }
         listed(spec, groups.len(), wide::column(out, &spec.result)?)

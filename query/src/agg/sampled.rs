@@ -8,6 +8,7 @@ use super::whole::{Number, Word};
 use super::{AGGREGATE, Aggregate};
 use crate::func::hash_algorithms::{murmur_mix, wang_mix};
 use crate::func::num::{borrowed, illegal, natives};
+use crate::func::wide;
 use crate::state::Reader;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -26,7 +27,7 @@ macro_rules! sampled {
                 grows: true,
                 type_name: $crate::agg::TypeName::KeptUnlessFloat,
                 infer: |p, a| result_type(p, false, $infer($name, a)),
-                create: |p, a| Ok($create(Spec::of(p, false, $infer($name, a)?)?)),
+                create: |p, a| Ok($create(Spec::of(p, false, $infer($name, a)?)?.over(a))),
                 ..AGGREGATE
             },
             Aggregate {
@@ -38,7 +39,7 @@ macro_rules! sampled {
                 grows: true,
                 type_name: $crate::agg::TypeName::KeptUnlessFloat,
                 infer: |p, a| result_type(p, true, $infer($many, a)),
-                create: |p, a| Ok($create(Spec::of(p, true, $infer($many, a)?)?)),
+                create: |p, a| Ok($create(Spec::of(p, true, $infer($many, a)?)?.over(a))),
                 ..AGGREGATE
             },
         ]
@@ -90,11 +91,17 @@ pub(super) struct Spec {
     pub levels: Vec<f64>,
     pub many: bool,
     pub result: Type,
+    /// Types of the arguments, where they were told: the carriers of wide integers have no sign.
+    given: Vec<Type>,
 }
 
 impl Spec {
     pub fn of(parameters: &[Value], many: bool, result: Type) -> Result<Spec> {
-        Ok(Spec { levels: levels(parameters)?, many, result })
+        Ok(Spec { levels: levels(parameters)?, many, result, given: Vec::new() })
+    }
+
+    pub fn over(self, args: &[Type]) -> Spec {
+        Spec { given: args.to_vec(), ..self }
     }
 
     /// The values of each group, one level after the other.
@@ -123,9 +130,12 @@ fn timing_type(name: &str, args: &[Type]) -> Result<Type> {
 }
 
 fn deterministic_type(name: &str, args: &[Type]) -> Result<Type> {
-    whole_weight(name, &args[1])?;
+    match &args[1] {
+        Type::Wide(w) if !w.is_signed() => {}
+        narrow => whole_weight(name, narrow)?,
+    }
     match &args[0] {
-        t if t.is_number() => Ok(Type::Float64),
+        t if t.is_number() || t.is_wide_integer() => Ok(Type::Float64),
         t if is_taken(t) => Ok(t.clone()),
         t => Err(illegal(t, name)),
     }
@@ -338,8 +348,17 @@ impl Sample {
 impl Group for Sample {
     type Columns = (Vec<f64>, Vec<u64>);
     type Spec = Spec;
-    fn columns(_: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
-        Ok((natives(&args[0])?, natives(&args[1])?))
+    fn columns(spec: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
+        let (values, determinators) = (&args[0], &args[1]);
+        let values = match spec.given.first() {
+            Some(ty @ Type::Wide(_)) => wide::floats(values, ty)?,
+            _ => natives(values)?,
+        };
+        let determinators = match spec.given.get(1) {
+            Some(ty @ Type::Wide(_)) => wide::numbers(determinators, ty)?.iter().map(|n| n.as_i128() as u64).collect(),
+            _ => natives(determinators)?,
+        };
+        Ok((values, determinators))
     }
     fn add(&mut self, _: &Spec, (values, determinators): &Self::Columns, row: usize) -> Result<isize> {
         if values[row].is_nan() { Ok(0) } else { self.push(values[row], murmur_mix(determinators[row]) as u32) }

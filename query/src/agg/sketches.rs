@@ -5,6 +5,7 @@ use super::groups::{Group, Grouped, before_growth};
 use super::quantile::{listed_as, result_type};
 use super::sampled::{Spec, is_taken};
 use super::whole::{Number, Word};
+use super::wide::Big;
 use super::{AGGREGATE, Aggregate, TypeName};
 use crate::func::num::{illegal, natives};
 use crate::state::Reader;
@@ -70,10 +71,11 @@ const GK: [Aggregate; 2] = sketch!(
     Kept,
     parts,
     gk_type,
-    |ty: &Type, spec| if ty.is_float() {
-        Grouped::<GkOf<f64>>::boxed(spec)
-    } else {
-        Grouped::<GkOf<i128>>::boxed(spec)
+    |ty: &Type, spec| match ty {
+        Type::Float32 | Type::Float64 => Grouped::<GkOf<f64>>::boxed(spec),
+        Type::Wide(w) if w.is_signed() => Grouped::<GkOf<Big<true>>>::boxed(spec),
+        Type::Wide(_) => Grouped::<GkOf<Big<false>>>::boxed(spec),
+        _ => Grouped::<GkOf<i128>>::boxed(spec),
     }
 );
 
@@ -125,7 +127,7 @@ fn dd_type(name: &str, ty: &Type) -> Result<Type> {
 }
 
 fn gk_type(name: &str, ty: &Type) -> Result<Type> {
-    let taken = is_taken(ty) || ty.is_decimal() || matches!(ty, Type::DateTime64(..));
+    let taken = is_taken(ty) || ty.is_decimal() || matches!(ty, Type::DateTime64(..) | Type::Wide(_));
     if taken { Ok(ty.clone()) } else { Err(illegal(ty, name)) }
 }
 

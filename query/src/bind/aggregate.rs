@@ -2,7 +2,7 @@
 
 use super::expr::aggregate_name;
 use super::{Binder, Scope};
-use crate::agg::combinator::{first_name, resolve, resolve_call};
+use crate::agg::combinator::{first_name, merging_or_null, resolve, resolve_call};
 use crate::agg::group_concat::with_texts;
 use crate::engine::Used;
 use crate::expr::{Expr, ExprKind};
@@ -71,7 +71,8 @@ impl<'a> Binder<'a> {
         let null = settings.bool_or("aggregate_functions_null_for_empty", false)?;
         let name = if null { crate::agg::combinator::null_for_empty(name, f.form.is_stored())? } else { name };
         self.env.counters.used.note(Used::Aggregate, &name);
-        Ok(name)
+        // In stored texts -MergeOrNull takes states without -OrNull too.
+        Ok(merging_or_null(&name).filter(|_| !f.form.is_stored()).unwrap_or(name))
     }
 
     pub(super) fn aggregate_arguments<'q>(&self, f: &ast::FunctionCall, s: &mut Scope<'q>) -> Result<Vec<Expr>> {

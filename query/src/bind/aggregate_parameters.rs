@@ -6,6 +6,7 @@ use crate::agg::combinator::{self, Combined};
 use crate::agg::{Aggregate, FirstParameter, registry};
 use crate::expr::Expr;
 use crate::sql::ast;
+use arrow::datatypes::i256;
 use olly_types::text::parse_decimal;
 use olly_types::ty::StateOf;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -35,7 +36,7 @@ impl Binder<'_> {
     /// in states, whose stored types have their parameters as they were given.
     ///
     /// # Errors
-    /// 48 where a state would take it for another value.
+    /// 48 where a state, or one of the elements under -Tuple, would take it for another value.
     pub(super) fn parameter_values(
         &self,
         f: &ast::FunctionCall,
@@ -49,24 +50,30 @@ impl Binder<'_> {
         {
             exact_grid(f, name, given, &arg.ty, &mut values)?;
         }
-        let Some((declared, to)) = first_argument(name, &arg.ty) else { return Ok(values) };
-        let from = ty.base();
-        let fitted = match declared.first_parameter {
-            FirstParameter::Filler if !value.is_null() && is_carried_otherwise(from, to) => {
-                match super::cast(Expr::literal(value.clone(), from.clone()), to, &self.env.context) {
-                    Ok(default) => default.as_literal().cloned(),
-                    Err(_) if f.form.is_stored() => None,
-                    Err(e) => return Err(e),
+        let (from, all) = (ty.base(), first_arguments(name, &arg.ty));
+        let is_free = !name.contains("State") && all.windows(2).all(|pair| matches!(pair, [(_, a), (_, b)] if a == b));
+        for (declared, to) in all {
+            let refused = || Error::unsupported(format!("{name} of {to} with a parameter of {from}"));
+            let fitted = match declared.first_parameter {
+                FirstParameter::Filler if from.is_wide() && to.is_string() && !value.is_null() && !f.form.is_stored() => {
+                    return Err(refused());
                 }
+                FirstParameter::Filler if !value.is_null() && is_carried_otherwise(from, to) => {
+                    match super::cast(Expr::literal(value.clone(), from.clone()), to, &self.env.context) {
+                        Ok(default) => default.as_literal().cloned(),
+                        Err(_) if f.form.is_stored() => None,
+                        Err(e) => return Err(e),
+                    }
+                }
+                FirstParameter::Keys => chosen_keys(value, from, to),
+                _ => None,
+            };
+            let (Some(fitted), Some(first)) = (fitted, values.first_mut()) else { continue };
+            if is_free {
+                *first = fitted;
+            } else if !f.form.is_stored() && !is_same(first, &fitted) {
+                return Err(refused());
             }
-            FirstParameter::Keys => chosen_keys(value, from, to),
-            _ => None,
-        };
-        let (Some(fitted), Some(first)) = (fitted, values.first_mut()) else { return Ok(values) };
-        if !name.contains("State") {
-            *first = fitted;
-        } else if !f.form.is_stored() && !is_same(first, &fitted) {
-            return Err(Error::unsupported(format!("{name} of {to} with a parameter of {from}")));
         }
         Ok(values)
     }
@@ -112,16 +119,20 @@ fn digits_of_times(ty: &Type) -> Option<u8> {
     }
 }
 
-/// The aggregate inside of a name's suffixes, and the type in which these give it a first argument. None behind -Merge and -Tuple.
-fn first_argument<'t>(name: &str, ty: &'t Type) -> Option<(&'static Aggregate, &'t Type)> {
+/// The aggregate inside of a name's suffixes, with each type in which these give it a first argument: several behind -Tuple, and none
+/// behind -Merge, whose parameters are those of its states.
+fn first_arguments<'t>(name: &str, ty: &'t Type) -> Vec<(&'static Aggregate, &'t Type)> {
     if let Some(aggregate) = registry::find(name) {
-        return Some((aggregate, ty.base()));
+        return vec![(aggregate, ty.base())];
     }
-    let (rest, suffix) = combinator::all().iter().find_map(|c| Some((name.strip_suffix(c.name)?, c.name)))?;
+    let Some((rest, suffix)) = combinator::all().iter().find_map(|c| Some((name.strip_suffix(c.name)?, c.name))) else {
+        return Vec::new();
+    };
     match (suffix, ty.base()) {
-        ("Array" | "ForEach", Type::Array(item)) | ("Map", Type::Map(_, item)) => first_argument(rest, item),
-        ("Merge" | "Tuple", _) => None,
-        _ => first_argument(rest, ty),
+        ("Array" | "ForEach", Type::Array(item)) | ("Map", Type::Map(_, item)) => first_arguments(rest, item),
+        ("Tuple", Type::Tuple(parts)) => parts.iter().flat_map(|(_, part)| first_arguments(rest, part)).collect(),
+        ("Merge" | "Tuple", _) => Vec::new(),
+        _ => first_arguments(rest, ty),
     }
 }
 
@@ -131,6 +142,7 @@ fn is_same(a: &Value, b: &Value) -> bool {
         (Value::Array(a), Value::Array(b)) | (Value::Tuple(a), Value::Tuple(b)) => {
             a.len() == b.len() && a.iter().zip(b.iter()).all(|(a, b)| is_same(a, b))
         }
+        (Value::Float(a), Value::Float(b)) => a == b || a.is_nan() && b.is_nan(),
         _ => a == b || a.as_i128().is_some_and(|n| Some(n) == b.as_i128()),
     }
 }
@@ -140,10 +152,11 @@ pub(super) fn check_named(text: &[u8], first: &Type) -> Result<()> {
     // The name of an aggregate has few suffixes; a text may have millions.
     let call = StateOf::of_call(&String::from_utf8_lossy(text));
     let Some(call) = call.ok().filter(|call| combinator::is_aggregate(&call.function)) else { return Ok(()) };
-    let Some((declared, ty)) = first_argument(&call.function, first) else { return Ok(()) };
+    let with_ticks = first_arguments(&call.function, first).into_iter().find(|(_, ty)| has_ticks(ty));
+    let Some((declared, ty)) = with_ticks else { return Ok(()) };
     let of_values = matches!(declared.first_parameter, FirstParameter::Filler | FirstParameter::Keys);
     let is_compound = |value: &Value| matches!(value, Value::Array(_) | Value::Tuple(_) | Value::Map(_));
-    if of_values && has_ticks(ty) && call.parameters()?.first().is_some_and(is_compound) {
+    if of_values && call.parameters()?.first().is_some_and(is_compound) {
         return Err(Error::unsupported(format!("'{}' of {ty} (call the aggregate itself, with -Array)", call.call())));
     }
     Ok(())
@@ -172,39 +185,56 @@ fn has_ticks(ty: &Type) -> bool {
     }
 }
 
-/// Chosen keys in the scale of those that the argument has; without those that this has not. A number
-/// without a scale is no key with one, nor the reverse, and no key is one of another width or kind. None where they may stay as they are.
+/// Chosen keys as the argument carries its own, without those that it cannot have. None where they are no array.
 fn chosen_keys(chosen: &Value, ty: &Type, argument: &Type) -> Option<Value> {
     let keys = match argument {
         Type::Tuple(sides) => sides.first()?.1.base(),
         keys => keys,
     };
     let (Value::Array(chosen), Type::Array(from), Type::Array(to)) = (chosen, ty, keys) else { return None };
-    let (from, to) = (from.base(), to.base());
-    if (from, to) == (&Type::Float64, &Type::Float32) {
-        let is_exact = |key: &&Value| !matches!(key, Value::Float(f) if !f.is_nan() && f64::from(*f as f32) != *f);
-        return Some(Value::Array(chosen.iter().filter(is_exact).cloned().collect()));
-    }
+    Some(Value::Array(chosen.iter().filter_map(|key| chosen_key(key, from, to)).collect()))
+}
+
+/// One of them, or a part of one. A number without a scale is no key with one, nor the reverse, and no key is one of another width or kind.
+fn chosen_key(key: &Value, from: &Type, to: &Type) -> Option<Value> {
     let width = |ty: &Type| ty.decimal_digits().map(|(digits, _)| [9, 18, 38].map(|most| digits > most));
-    if width(from).zip(width(to)).is_some_and(|(own, wanted)| own != wanted) || from.is_integer() && *to == Type::Ipv4 {
-        return Some(Value::Array([].into()));
-    }
-    if from.scale().unwrap_or(0) == to.scale().unwrap_or(0) {
-        return None;
-    }
-    let rescaled = |key: &Value| -> Option<Value> {
-        let Some(ticks) = key.as_i128() else { return Some(key.clone()) };
-        let (own, wanted) = (from.scale()?, to.scale()?);
-        let factor = 10i128.checked_pow(u32::from(own.abs_diff(wanted)))?;
-        let ticks =
-            if own < wanted { ticks.checked_mul(factor) } else { (ticks % factor == 0).then_some(ticks / factor) }?;
-        if matches!(to, Type::Decimal(..)) {
-            Some(Value::Decimal(ticks))
-        } else {
-            i64::try_from(ticks).ok().map(Value::Int)
+    match (key, from.base(), to.base()) {
+        (Value::Null, ..) => Some(Value::Null),
+        (Value::Array(items), Type::Array(from), Type::Array(to)) => {
+            items.iter().map(|item| chosen_key(item, from, to)).collect::<Option<_>>().map(Value::Array)
         }
-    };
-    Some(Value::Array(chosen.iter().filter_map(rescaled).collect()))
+        (Value::Tuple(parts), Type::Tuple(from), Type::Tuple(to)) if from.len() == to.len() => {
+            let types = from.iter().zip(to.iter());
+            let parts = parts.iter().zip(types).map(|(part, ((_, from), (_, to)))| chosen_key(part, from, to));
+            parts.collect::<Option<_>>().map(Value::Tuple)
+        }
+        (Value::Float(f), _, Type::Float32) => (f.is_nan() || f64::from(*f as f32) == *f).then(|| key.clone()),
+        (Value::Bytes(bytes), Type::Wide(from), Type::Wide(to)) if from != to => {
+            let ticks = rescaled(from.get(bytes), from.scale(), to.scale())?;
+            (!from.is_integer() && !to.is_integer()).then(|| Value::Bytes(to.carried(ticks).into()))
+        }
+        (_, from, Type::Ipv4) if from.is_integer() => None,
+        (_, from, to) if width(from).zip(width(to)).is_some_and(|(own, wanted)| own != wanted) => None,
+        (_, from, to) if from.scale().unwrap_or(0) == to.scale().unwrap_or(0) => Some(key.clone()),
+        (_, from, to) => {
+            let Some(ticks) = key.as_i128() else { return Some(key.clone()) };
+            let ticks = rescaled(i256::from_i128(ticks), from.scale()?, to.scale()?)?.to_i128()?;
+            if matches!(to, Type::Decimal(..)) {
+                Some(Value::Decimal(ticks))
+            } else {
+                i64::try_from(ticks).ok().map(Value::Int)
+            }
+        }
+    }
+}
+
+/// Ticks in another scale; None where that has no such number.
+fn rescaled(ticks: i256, own: u8, wanted: u8) -> Option<i256> {
+    let factor = i256::from_i128(10).checked_pow(u32::from(own.abs_diff(wanted)))?;
+    if own < wanted {
+        return ticks.checked_mul(factor);
+    }
+    ticks.checked_div(factor).filter(|whole| whole.wrapping_mul(factor) == ticks)
 }
 
 /// Parameters go without their types, so that one with digits behind the point (Decimal, DateTime64) is a plain number.

@@ -241,7 +241,9 @@ pub(super) type Part = (usize, usize, String);
 
 /// The columns `name.part` of a Nested, and what it is called without its table, where the names mean one and nothing else.
 pub(super) fn nested(names: &[&str], s: &Scope<'_>) -> Result<Option<(String, Vec<Part>)>> {
-    if names.is_empty() || s.aliases.contains_key(&names.join(".")) || place(names, &s.sources, false)?.is_some() {
+    let whole = names.join(".");
+    let is_alias = s.aliases.contains_key(&whole) && !s.is_open(&whole);
+    if names.is_empty() || is_alias || place(names, &s.sources, false)?.is_some() {
         return Ok(None);
     }
     for (t, source) in s.sources.iter().enumerate().filter(|(_, source)| !source.yields(names, &s.sources)) {

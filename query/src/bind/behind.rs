@@ -4,6 +4,7 @@ use super::virtuals::is_virtual;
 use super::{Binder, Scope, Source, SourceColumn, Target, as_defined, call_named, cast, shards};
 use crate::engine::Used;
 use crate::exec::TableRows;
+use crate::exec::most_partitions::MostPartitions;
 use crate::expr::{Expr, repeat};
 use crate::func::EvalContext;
 use crate::plan::{Col, Plan, Scan};
@@ -178,6 +179,9 @@ impl<'a> Binder<'a> {
                 let snapshot = self.env.snapshot(schema.id)?;
                 let own = Arc::clone(snapshot.schema());
                 let (plan, source) = self.stored_source(snapshot, Arc::clone(&schema.database), alias);
+                if let Some(scan) = &source.scan {
+                    scan.borrow_mut().most_partitions = MostPartitions::of(schema, &self.settings());
+                }
                 // The groups hear of a new name later than the catalog.
                 let source = Source { name, ..source };
                 if schema.engine == Engine::Join {
@@ -208,6 +212,7 @@ impl<'a> Binder<'a> {
             is_lookup: false,
             is_merged: false,
             is_cut_by_key: false,
+            most_partitions: None,
             settings: self.settings(),
         }));
         self.scans.borrow_mut().push(Rc::clone(&scan));

@@ -3,7 +3,7 @@
 use super::case::branches;
 use super::hints::hint;
 use crate::expr::{Expr, ExprKind, eval};
-use crate::func::{Arg, Column, EvalContext, Family, Function, LowCardinality, Nulls, registry};
+use crate::func::{Arg, Column, EvalContext, Family, Function, LowCardinality, Nulls, PlainResult, registry};
 use olly_types::batch::value_bytes;
 use olly_types::ty::{FIRST_DAY_OF_TABLE, LAST_DAY_OF_TABLE};
 use olly_types::value::value_at;
@@ -312,15 +312,15 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
     let own_dictionary = function.low_cardinality == LowCardinality::Dictionary
         && args.iter().any(|a| matches!(a.ty, Type::LowCardinality(_)));
     let e = fold(Expr { kind: ExprKind::Call { function, args }, ty }, context)?;
-    // ClickHouse's functions over arrays see elements without LowCardinality, and so do those who read their results.
-    let is_plain = function.plain_result.unwrap_or(function.family == Family::Array)
-        || matches!(function.name, "nullIf" | "flattenTuple") && matches!(e.ty.base(), Type::Tuple(_));
-    if !is_plain {
-        return Ok(e);
+    match function.plain_result {
+        PlainResult::No => return Ok(e),
+        PlainResult::ByFamily if function.family != Family::Array => return Ok(e),
+        _ => {}
     }
-    // What a lambda makes loses only the outermost.
     let plain = match &e.ty {
-        Type::Array(item) if function.name == "arrayMap" => Type::array(item.without_low_cardinality().clone()),
+        Type::Array(item) if function.plain_result == PlainResult::Items => {
+            Type::array(item.without_low_cardinality().clone())
+        }
         ty @ Type::LowCardinality(_) if own_dictionary => ty.clone(),
         ty => ty.without_inner_dictionaries(),
     };

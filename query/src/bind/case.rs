@@ -35,7 +35,6 @@ impl Binder<'_> {
     fn case_of(&self, mut args: Vec<Expr>) -> Result<Expr> {
         let (value, rest) = (args.remove(0), args);
         self.count_copies(&value, rest.len() / 2)?;
-        let constant = rest.iter().all(|e| e.as_literal().is_some());
         let (looks_up, pairs) = (is_lookup(&rest), || rest.chunks_exact(2));
         let mixed = pairs().any(|pair| pair[0].ty.base() != rest[0].ty.base());
         // Among plain results a text is looked up by the digits of numbers.
@@ -70,7 +69,7 @@ impl Binder<'_> {
             *no = super::coerce(no.clone(), &ty, &self.env.context)?;
         }
         let mut found = self.simple_call("multiIf", out)?;
-        if constant && over_dictionary(std::iter::once(&value).chain(&rest)) && found.ty.can_be_low_cardinality() {
+        if over_dictionary(std::iter::once(&value).chain(&rest)) && found.ty.can_be_low_cardinality() {
             let ty = Type::low_cardinality(found.ty.clone());
             found = super::coerce(found, &ty, &self.env.context)?;
         }

@@ -8,7 +8,7 @@ use super::star::Item;
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast};
 use crate::bind::Clause;
 use crate::ddl::{fallible_terms_of_ttl, identifies_rows, reads_column};
-use crate::expr::{Expr, may_fail};
+use crate::expr::Expr;
 use crate::insert::nested_of;
 use crate::plan::{Bound, Col, Output, Plan, Scan};
 use crate::sql::ast;
@@ -248,9 +248,8 @@ impl Binder<'_> {
             stored.insert(def.id, col);
         }
         for text in &ttls {
-            if let Some(term) = tried(self.made(&schema, &shown, text))?.filter(may_fail) {
-                let computed = super::call::typed_call("__computed", vec![term], Type::UInt8, context)?;
-                plan = super::select::filter(plan, computed, "TTL")?;
+            if let Some(term) = tried(self.made(&schema, &shown, text))? {
+                plan = self.computing(plan, term, text)?;
             }
         }
         let ids: Vec<ColumnId> = schema.stored_columns().map(|c| c.id).collect();
@@ -286,7 +285,8 @@ impl Binder<'_> {
     }
 
     /// Adds to the values for some arrays of a Nested those without a default that came later than a row, as long as these. Such an
-    /// array is read by the length of an older one, which may go or be empty.
+    /// array is read by the length of an older one, which may go or be empty. Where a row's arrays differ in length, as one that has
+    /// expired does, it gets no mark and goes on following the older: the odd one may be dropped.
     fn complete_nested(
         &self,
         schema: &TableSchema,
@@ -296,19 +296,47 @@ impl Binder<'_> {
     ) -> Result<()> {
         let context = &self.env.context;
         let is_blank = |c: &ColumnDef| c.is_stored() && c.default.is_none() && c.ttl.is_none() && schema.is_young(c);
-        for (place, def) in readable(schema).enumerate().filter(|(_, c)| is_blank(c)) {
+        let given = values.clone();
+        for (place, def) in readable(schema).enumerate().filter(|(_, c)| is_blank(c) && !given.contains_key(&c.id)) {
             let (Some(name), Type::Array(item)) = (nested_of(def), &def.ty) else { continue };
-            let given = values.iter().find(|(id, _)| schema.column(**id).and_then(nested_of) == Some(name));
-            let Some((_, given)) = given.filter(|_| !values.contains_key(&def.id)) else { continue };
+            let first = given.iter().find(|(id, _)| schema.column(**id).and_then(nested_of) == Some(name));
+            let Some((_, first)) = first else { continue };
             let read = self.source_column(s, 0, place)?;
-            let (ty, length) = (read.ty.clone(), call_named("length", vec![given.clone()], context)?);
+            let (ty, length) = (read.ty.clone(), call_named("length", vec![first.clone()], context)?);
+            let written = self.was_written(scan, schema, def.id)?;
+            let is_even = self.are_as_long(schema, scan, &given, name, &length, s)?;
+            let is_marked = cast(call_named("or", vec![written.clone(), is_even], context)?, &Type::UInt8, context)?;
             let filler = Expr::literal(crate::func::filler(item), context.stored_type(item));
             let blanks = cast(call_named("arrayResize", vec![read.clone(), length, filler], context)?, &ty, context)?;
-            let value = call_named("if", vec![self.was_written(scan, schema, def.id)?, read, blanks], context)?;
+            let value = call_named("if", vec![written, read, blanks], context)?;
             values.insert(def.id, cast(value, &ty, context)?);
             values.extend(self.written_with(schema, def));
+            values.extend(def.since.map(|mark| (mark, is_marked)));
         }
         Ok(())
+    }
+
+    /// Whether the arrays of a Nested that a row has, or is `given`, are all of this length.
+    fn are_as_long(
+        &self,
+        schema: &TableSchema,
+        scan: &Rc<RefCell<Scan>>,
+        given: &BTreeMap<ColumnId, Expr>,
+        nested: &str,
+        length: &Expr,
+        s: &mut Scope<'_>,
+    ) -> Result<Expr> {
+        let mut terms = Vec::new();
+        for (place, def) in readable(schema).enumerate().filter(|(_, c)| c.is_stored() && nested_of(c) == Some(nested)) {
+            let array = given.get(&def.id).cloned().map_or_else(|| self.source_column(s, 0, place), Ok)?;
+            let mut fits = self.simple_call("equals", vec![self.simple_call("length", vec![array])?, length.clone()])?;
+            if schema.is_young(def) && !given.contains_key(&def.id) {
+                let is_older = self.simple_call("not", vec![self.was_written(scan, schema, def.id)?])?;
+                fits = self.simple_call("or", vec![is_older, fits])?;
+            }
+            terms.push(fits);
+        }
+        self.connective("and", terms)
     }
 
     /// All stored columns of some rows, with the columns `ids` as they are read.

@@ -32,6 +32,23 @@ impl Binder<'_> {
         let found = subqueries.find_map(|(t, source)| Some((t, source.columns.iter().position(is_it)?)));
         found.map(|(t, c)| self.source_column(s, t, c)).transpose()
     }
+
+    /// A subquery's column `service.team` as `m.service.team`. That may have been its name while the view was made, but is not in a stored
+    /// text (see [`Scope::begins_like_another`]). The subquery's own name may stand before it.
+    pub(super) fn without_table<'q>(&self, whole: &str, s: &mut Scope<'q>) -> Result<Option<Expr>> {
+        if !s.is_stored || s.is_earlier || s.outer.has_stored_rows {
+            return Ok(None);
+        }
+        let mut subqueries = s.sources.iter().enumerate().filter(|(_, source)| source.name.is_none());
+        let found = subqueries.find_map(|(t, source)| {
+            let own = source.alias.as_deref().or(source.own_name());
+            let name = own.and_then(|own| whole.strip_prefix(own)?.strip_prefix('.'));
+            let mut bare = name.into_iter().chain([whole]).filter_map(|name| Some(name.split_once('.')?.1));
+            let place = |bare: &str| source.columns.iter().position(|c| *c.name == *bare && bare.contains('.'));
+            Some((t, bare.find_map(place)?))
+        });
+        found.map(|(t, c)| self.source_column(s, t, c).and_then(|e| s.shown(e))).transpose()
+    }
 }
 
 /// Gives the columns of a view's query the names that its definition has for them. Beside an alias `s`, `*` calls a column `t.s`; in

@@ -2,11 +2,12 @@
 //!
 //! Invariant: as in ClickHouse, a time beyond the range of its column's type does not wrap into the past, and the time 0 means never.
 
-use super::changed::outputs;
+use super::call::typed_call;
+use super::changed::{Partition, outputs};
 use super::{Binder, Scope, call_named, cast};
-use crate::ddl::reads_column;
+use crate::ddl::{reads_column, terms_of_ttl};
 use crate::exec::QueryEnv;
-use crate::expr::Expr;
+use crate::expr::{Expr, may_fail, of_ttl};
 use crate::plan::{Bound, Plan};
 use crate::sql::display::{format_expr, quote_ident};
 use crate::sql::rewrite::for_each_child;
@@ -34,6 +35,8 @@ pub(crate) struct TtlView {
     pub hidden: Hidden,
     /// Of a table that folds rows: those with a later number of arrival are left alone.
     pub arrived_by: Option<u64>,
+    /// Whether it is an error that a column's TTL fails for a row. Else that value has not expired.
+    pub is_strict: bool,
 }
 
 /// The text of the condition that `time`, an expression over a table's columns, has passed.
@@ -154,6 +157,26 @@ impl Binder<'_> {
         Ok(Bound { plan: Plan::Project { input: plan.into(), exprs }, columns, totals: None })
     }
 
+    /// The places of a partition's rows, for each of which all times and conditions of the table's TTLs are computed.
+    pub(crate) fn computing_ttls(&self, table: &TableSchema, partition: &Partition) -> Result<Bound> {
+        let (schema, mut plan, _, mut scope, place) = self.placed(table, partition)?;
+        for term in terms_of_ttl(&schema)? {
+            let text = format_expr(&term);
+            let value = self.hiding(Hidden::None, || self.expr(&term, &mut scope)).map_err(|e| of_ttl(e, &text))?;
+            plan = self.computing(plan, value, &text)?;
+        }
+        Ok(Bound { plan, columns: outputs([&place].into_iter()), totals: None })
+    }
+
+    /// The same rows, or the error of a TTL's term that fails for one.
+    pub(super) fn computing(&self, plan: Plan, term: Expr, text: &str) -> Result<Plan> {
+        if !may_fail(&term) {
+            return Ok(plan);
+        }
+        let args = vec![term, Expr::literal(Value::bytes(text), Type::String)];
+        super::select::filter(plan, typed_call("__computed", args, Type::UInt8, &self.env.context)?, "TTL")
+    }
+
     /// Binds with the values that columns store, expired or not.
     pub(crate) fn unhidden<T>(&self, bind: impl FnOnce() -> T) -> T {
         self.hiding(Hidden::InDefaults, bind)
@@ -185,7 +208,12 @@ impl Binder<'_> {
             Hidden::TrulyExpired => has_truly_passed(self.env, schema, &expression_of(ttl)?),
             Hidden::InDefaults | Hidden::None => return Ok(None),
         };
-        self.hiding(Hidden::None, || self.stored_expression(table, &column.name, &passed, s)).map(Some)
+        let passed = self.hiding(Hidden::None, || self.stored_expression(table, &column.name, &passed, s))?;
+        if self.ttl_view.get().is_strict || !may_fail(&passed) {
+            return Ok(Some(passed));
+        }
+        let ty = passed.ty.clone();
+        typed_call("__orFalse", vec![passed], ty, &self.env.context).map(Some)
     }
 
     /// A column's value, and its default from the time on that its TTL tells.

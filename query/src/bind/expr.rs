@@ -221,6 +221,12 @@ impl<'a> Binder<'a> {
                 args.push(unasked);
             } else if let Err(e) = self.argument(a, s, &mut args) {
                 s.forget_since(own);
+                if e.code == Code::IllegalColumn
+                    && let Some(idle) = self.never_computed(f, function, i, &args, s)?
+                {
+                    args.push(idle);
+                    continue;
+                }
                 // What is missing here alone has a type in ClickHouse, on which that of the call depends.
                 if matches!(e.code, Code::NotImplemented | Code::NoCommonType | Code::IllegalColumn) {
                     return Err(e);
@@ -234,6 +240,9 @@ impl<'a> Binder<'a> {
                     None => return self.taken_branch(f, place, &args, s)?.ok_or(e),
                 }
             }
+        }
+        if let Some(item) = super::lambda::of_no_item(f, function, &args, s) {
+            return Ok(item);
         }
         if s.is_untaken {
             super::untaken::replace_texts(function.name, &mut args);
@@ -266,6 +275,7 @@ impl<'a> Binder<'a> {
         self.has_settings_of(function.name, &args)?;
         if !f.form.is_stored() {
             super::refused_calls::check(&f.name, function.name, &args, &self.env.context)?;
+            super::refused_calls::has_one_value(function, &args, s)?;
         } else if function.always_zero {
             // Stored texts may rely on its arguments not being computed.
             return Ok(Expr::literal(Value::UInt(0), Type::UInt8));

@@ -22,7 +22,8 @@ pub(super) type Told = (Option<Vec<(String, Type)>>, BTreeMap<String, String>);
 pub(crate) struct NamedFile {
     pub files: Arc<dyn Files>,
     pub name: String,
-    pub format: String,
+    /// None: neither the call nor the name says it.
+    pub format: Option<String>,
     pub structure: Option<Vec<(String, Type)>>,
     /// The expressions of those of its columns that have a DEFAULT.
     pub defaults: BTreeMap<String, String>,
@@ -56,14 +57,10 @@ impl Binder<'_> {
             return Err(signature());
         }
         let own = |i: usize| more.get(i).filter(|text| !text.eq_ignore_ascii_case("auto"));
-        let Some(format) = own(0).cloned().or(told_by(name).0.map(str::to_string)) else {
-            if !is_pattern(name) && self.files()?.look(name)?.is_none() {
-                return Err(Error::new(Code::CannotStat, format!("File {name} doesn't exist")));
-            }
-            let text =
-                "The data format cannot be detected by the contents of the files. You can specify the format manually";
-            return Err(Error::new(Code::CannotDetectFormat, text));
-        };
+        let format = own(0).cloned().or(told_by(name).0.map(str::to_string));
+        if format.is_none() && !is_pattern(name) && self.files()?.look(name)?.is_none() {
+            return Err(Error::new(Code::CannotStat, format!("File {name} doesn't exist")));
+        }
         let compression = own(2).filter(|method| !method.is_empty()).cloned();
         let (structure, defaults) = self.told_columns(own(1).map(String::as_str))?;
         Ok(NamedFile { files: self.files()?, name: name.clone(), format, structure, defaults, compression })
@@ -115,7 +112,7 @@ impl Binder<'_> {
     pub(super) fn file(&self, f: &ast::FunctionCall, alias: Option<String>) -> Result<(Plan, Source)> {
         let file = self.named_file(f)?;
         let settings = Rc::clone(&self.settings.borrow());
-        let context = self.env.system_context(&settings);
+        let context = SystemContext { is_stored: f.form.is_stored(), ..self.env.system_context(&settings) };
         let names = if is_pattern(&file.name) {
             matching(&*file.files, &file.name, &self.env.cancel)?
         } else {
@@ -126,7 +123,7 @@ impl Binder<'_> {
         let fills = self.fills(&file.defaults)?;
         // The first file says which columns are folders.
         let (mut columns, mut keys, mut blocks) = (file.structure.clone(), None, Vec::new());
-        let mut kept = 0;
+        let (mut kept, mut format) = (0, file.format.clone());
         for name in &names {
             self.env.cancel.check()?;
             let path = file.files.path(name);
@@ -142,15 +139,19 @@ impl Binder<'_> {
             if let Some(compression) = file.compression_of(name) {
                 data = self.env.shared.system.unpack(&compression, &data, &mut held)?;
             }
-            // An empty file tells no structure; a later one may.
-            if data.is_empty() && columns.is_none() && names.last() != Some(name) {
+            // An empty file tells no format and no structure; a later one may.
+            if data.is_empty() && (columns.is_none() || format.is_none()) && names.last() != Some(name) {
                 continue;
             }
             let system = &self.env.shared.system;
-            self.env.counters.used.note(Used::Format, &file.format);
+            if format.is_none() {
+                format = Some(system.detect(&data, &context)?.to_string());
+            }
+            let format = format.as_deref().unwrap_or_default();
+            self.env.counters.used.note(Used::Format, format);
             let folders = if by_folders { partition_keys(name) } else { BTreeMap::new() };
             if keys.is_none() {
-                let known = columns.take().map_or_else(|| system.describe(&file.format, &data, &context), Ok)?;
+                let known = columns.take().map_or_else(|| system.describe(format, &data, &context), Ok)?;
                 columns = Some(self.with_keys(known, &folders, &context)?);
             }
             let keys = keys.get_or_insert_with(|| folders.keys().map(|key| key.to_string()).collect::<Vec<_>>());
@@ -160,8 +161,8 @@ impl Binder<'_> {
                 return Err(Error::new(Code::IncorrectData, format!("All columns of {path} are folders of its path")));
             }
             let Given { mut block, defaults } = match fills {
-                true => system.given(&file.format, (&data, &stored), &context, &mut held)?,
-                false => Given::from(system.read(&file.format, (&data, &stored), &context, &mut held)?),
+                true => system.given(format, (&data, &stored), &context, &mut held)?,
+                false => Given::from(system.read(format, (&data, &stored), &context, &mut held)?),
             };
             for (place, (key, ty)) in wanted.iter().enumerate().filter(|(_, (column, _))| keys.contains(column)) {
                 let text =
@@ -179,7 +180,7 @@ impl Binder<'_> {
             held.resize(kept)?;
             blocks.push(block);
         }
-        let Some(columns) = columns else {
+        let Some(columns) = columns.filter(|_| format.is_some()) else {
             let text = "The table structure cannot be extracted, because there are no files with provided path";
             return Err(Error::new(Code::CannotExtractTableStructure, text));
         };

@@ -102,6 +102,9 @@ impl Binder<'_> {
         let mut plan = Plan::Project { input: plan.into(), exprs };
         if self.meets_in_partitions(schema)? {
             plan = self.later_by_partition(schema, plan, &mut offered)?;
+        } else {
+            // ClickHouse leaves out partitions by conditions that stay above the folding here: the scan cannot count what it reads.
+            scan.borrow_mut().most_partitions = None;
         }
         let plan = self.folded(schema, plan, &offered, Reader::Query, None)?;
         let plan = self.without_expired_values(schema, plan, &offered, &mut columns)?;

@@ -130,6 +130,9 @@ impl Binder<'_> {
             return Ok(e);
         }
         let whole = names.join(".");
+        if let Some(e) = self.without_table(&whole, s)? {
+            return Ok(e);
+        }
         if self.indirect.get()
             && let Some(e) = self.without_database(&whole, s)?
         {
@@ -163,10 +166,21 @@ impl Binder<'_> {
                 || t.cte.as_deref() == Some(*first)
         };
         let is_alias = s.aliases.contains_key(*first) || s.items.iter().any(|i| i.alias.as_deref() == Some(*first));
-        if !is_alias || s.is_open(first) || s.columns_first || !s.sources.iter().any(is_table) {
+        if !is_alias || s.is_open(first) || s.columns_first {
             return Ok(None);
         }
-        // What has no such part, or no meaning in this clause, leaves the name to the table.
+        let whole = names.join(".");
+        // ARRAY JOIN of a Nested has an item for each of its columns.
+        let is_of_nested = |i: &super::array_join::Item| {
+            i.alias.as_deref().is_some_and(|own| own == whole || own == *first && i.part.is_some())
+        };
+        let is_column = !s.is_earlier
+            && !s.items.iter().any(is_of_nested)
+            && s.sources.iter().flat_map(|t| &t.columns).any(|c| *c.name == *whole);
+        if !is_column && !s.sources.iter().any(is_table) {
+            return Ok(None);
+        }
+        // What has no such part, or no meaning in this clause, leaves the name to the table or the column.
         s.attempt(|s| self.try_identifier(&[first], s)?.map(part).transpose())
     }
 

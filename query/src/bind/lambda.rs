@@ -6,6 +6,7 @@ use super::names::Names;
 use super::star::Item;
 use super::{Binder, Scope};
 use crate::expr::{Expr, ExprKind};
+use crate::func::Function;
 use crate::sql::{Namer, ast, column_name_with};
 use olly_types::cityhash::city_hash_64;
 use olly_types::{Code, Error, Result, Type};
@@ -285,6 +286,16 @@ impl Binder<'_> {
         let Some(lambda) = lambda_of(&name.value, s) else { return Ok(None) };
         Ok(self.try_identifier(&[name.value.as_str()], s)?.is_none().then_some(lambda))
     }
+}
+
+/// What stands for a call on an item of `[]` or `map()`: that item, of which there is none. In stored texts such calls keep their types.
+pub(super) fn of_no_item(f: &ast::FunctionCall, function: &Function, args: &[Expr], s: &Scope<'_>) -> Option<Expr> {
+    let is_idle = s.lambdas.iter().flatten().any(|(_, ty)| *ty == Type::Nothing);
+    let fits = (function.arity.0..=function.arity.1).contains(&args.len());
+    if !is_idle || !fits || function.sees_nothing || f.form.is_stored() {
+        return None;
+    }
+    args.iter().find(|arg| arg.ty == Type::Nothing && arg.reads_parameters(0)).cloned()
 }
 
 /// The error for what is computed of whole rows, and reads a parameter of the lambda around it.

@@ -391,6 +391,8 @@ pub struct Outer<'q> {
     renames: HashMap<*const ast::Expr, &'q ast::Expr>,
     /// Columns of the queries around that are called as a function without parentheses is: `today`.
     columns: Vec<String>,
+    /// A name that is unknown in the subquery of a stored text may be a column of the rows around it.
+    has_stored_rows: bool,
 }
 
 /// `WITH name (columns) AS (query)`. Its names mean what they do where it is read, as in ClickHouse.

@@ -3,7 +3,7 @@
 
 use super::join::{extended, made};
 use super::{Binder, Scope, Source, Target};
-use crate::expr::{Expr, ExprKind, certain_arguments, may_fail};
+use crate::expr::{Expr, ExprKind, certain_arguments, draw_may_fail};
 use crate::func::registry;
 use crate::plan::{Col, ColId, Plan};
 use crate::sql::walk::find_call;
@@ -153,8 +153,7 @@ impl Draws<'_> {
         }
         let (uses, call) = self.all.entry(e.key()).or_default();
         *uses += 1;
-        // `randomString(n)` fails for some values; `rand(n)` does not look at them.
-        if guarded && args.iter().any(|arg| may_fail(arg) || !function.takes_any_value && arg.as_literal().is_none()) {
+        if guarded && draw_may_fail(function, args) {
             return Chance::Enclosed;
         }
         call.get_or_insert_with(|| e.clone());

@@ -1,10 +1,11 @@
 //! Calls that ClickHouse refuses, or answers wrongly, although our functions have an answer. They keep it, since stored texts may
 //! rely on it, and so do calls that the binder makes (IN uses `accurateCastOrNull`).
 
+use super::Scope;
 use crate::agg::combinator::state::holds_its_results;
-use crate::expr::Expr;
-use crate::func::EvalContext;
+use crate::expr::{Expr, ExprKind};
 use crate::func::num::illegal;
+use crate::func::{EvalContext, Function};
 use crate::typing::common_type;
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -80,8 +81,24 @@ fn has_32_bits(name: &str) -> bool {
     name == "toDateTime32" || name.starts_with("parseDateTime32BestEffort")
 }
 
-/// Error 44 for a column where ClickHouse wants a constant to know the call's type. Zones and modes it looks at only in each block,
-/// where more is constant than can be told here: what comes through UNION ALL or DISTINCT, `ifNull('UTC', zone)`.
+/// Error 44 where a function wants a constant in each block, and gets what is surely none. More is constant there than can be told
+/// here: what comes through UNION ALL or DISTINCT, `ifNull('UTC', zone)`.
+pub(super) fn has_one_value(function: &Function, args: &[Expr], s: &Scope<'_>) -> Result<()> {
+    let varies = |arg: &Expr| match arg.kind {
+        ExprKind::Column(id) => {
+            let mut scans = s.sources.iter().filter_map(|source| source.scan.as_ref());
+            scans.any(|scan| scan.borrow().columns.iter().any(|(own, ..)| *own == id))
+        }
+        ExprKind::Parameter { .. } => true,
+        _ => arg.call("materialize").is_some(),
+    };
+    match function.constant_in_block.iter().find(|place| args.get(**place).is_some_and(varies)) {
+        Some(place) if !s.is_untaken => has_constants(function.name, args, &[*place]),
+        _ => Ok(()),
+    }
+}
+
+/// Error 44 for a column where ClickHouse wants a constant.
 fn has_constants(function: &str, args: &[Expr], places: &[usize]) -> Result<()> {
     for place in places {
         // A wide integer is refused for its type first.

@@ -355,6 +355,9 @@ pub(crate) fn subquery_outer<'q>(s: &Scope<'q>) -> Rc<Outer<'q>> {
 /// unknown in the subquery, and so [`Binder::correlated`] finds the column.
 fn correlated_outer<'q>(s: &Scope<'q>) -> Rc<Outer<'q>> {
     let mut outer = subquery_outer(s);
+    if s.is_stored {
+        Rc::make_mut(&mut outer).has_stored_rows = true;
+    }
     let columns = s.sources.iter().flat_map(|source| &source.columns).map(|c| &*c.name);
     for name in columns.chain(s.items.iter().filter_map(|item| item.alias.as_deref())) {
         let is_known = outer.aliases.contains_key(name) || outer.with.contains_key(name);

@@ -9,7 +9,7 @@ pub use names::{HERE, KNOWN};
 
 use super::hints::hint;
 use super::{Binder, Scope, Source, SourceColumn, Target};
-use crate::engine::{Block, Used};
+use crate::engine::{Block, SystemContext, Used};
 use crate::expr::{Expr, eval};
 use crate::func::Column;
 use crate::plan::{Col, Plan};
@@ -175,24 +175,27 @@ impl Binder<'_> {
         structure.map(|text| crate::ddl::create::structure_of_rows(self.env, &text)).transpose()
     }
 
-    /// `format(Name, ['structure',] 'data')`: rows of data in the query itself.
+    /// `format([Name, ['structure',]] 'data')`: rows of data in the query itself.
     fn data(&self, f: &ast::FunctionCall, alias: Option<String>) -> Result<(Plan, Source)> {
         let (name, structure, data) = match f.args.as_slice() {
-            [name, data] => (name, None, data),
-            [name, structure, data] => (name, Some(self.text(f, structure)?).filter(|s| s != "auto"), data),
-            _ => return Err(arguments(f, "format_name, [structure], data")),
+            [data] => (None, None, data),
+            [name, data] => (Some(name), None, data),
+            [name, structure, data] => (Some(name), Some(self.text(f, structure)?).filter(|s| s != "auto"), data),
+            _ => return Err(arguments(f, "from 1 to 3 arguments: [format, [structure]], data")),
         };
-        let name = self.text(f, name)?;
+        // The format is found only together with the structure.
+        let name = name.map(|e| self.text(f, e)).transpose()?.filter(|name| name != "auto" || structure.is_some());
         let Some(Value::Bytes(data)) = self.constant(data)?.as_literal().cloned() else {
             return Err(Error::new(Code::BadArguments, "The data of table function format must be a text"));
         };
+        let settings = Rc::clone(&self.settings.borrow());
+        let context = SystemContext { is_stored: f.form.is_stored(), ..self.env.system_context(&settings) };
+        let system = &self.env.shared.system;
+        let name = name.map_or_else(|| system.detect(&data, &context).map(str::to_string), Ok)?;
         self.env.counters.used.note(Used::Format, &name);
         let (columns, defaults) = self.told_columns(structure.as_deref())?;
         let described = structure.filter(|_| name.eq_ignore_ascii_case("Values") && defaults.is_empty());
-        let settings = Rc::clone(&self.settings.borrow());
-        let context = self.env.system_context(&settings);
         let mut held = self.env.memory.reserve(0)?;
-        let system = &self.env.shared.system;
         let wanted = columns.map_or_else(|| system.describe(&name, &data, &context), Ok)?;
         let read = if self.fills(&defaults)? {
             let given = system.given(&name, (&*data, &wanted), &context, &mut held)?;

@@ -78,10 +78,9 @@ impl Binder<'_> {
             is_membership(&f.name)
                 && f.args.last().is_some_and(|right| matches!(right.kind, ast::ExprKind::Subquery(_)))
         };
-        let is_needless = matches!(function, "and" | "or")
+        let is_needless = is_decided(function, before)
             && matches!(s.forbid, Some(Clause::Where | Clause::Prewhere))
             && !self.is_idle.get()
-            && before.iter().any(|e| truth(e) == Some(function == "or"))
             && find_call(written, &asks).is_some();
         if !is_needless {
             return Ok(None);
@@ -97,6 +96,21 @@ impl Binder<'_> {
         bound
     }
 
+    /// The argument that has `failed` for want of a constant, where the call never computes it and only a block would lack that.
+    pub(super) fn never_computed(
+        &self,
+        f: &ast::FunctionCall,
+        function: &Function,
+        failed: usize,
+        before: &[Expr],
+        s: &mut Scope<'_>,
+    ) -> Result<Option<Expr>> {
+        let is_idle = function.of_type_alone
+            || is_decided(function.name, before)
+            || self.taken_place(f, failed, before, s)?.is_some();
+        f.args.get(failed).filter(|_| is_idle).map_or(Ok(None), |written| self.untaken(written, s))
+    }
+
     /// An expression of the type that the argument has to ClickHouse, if it has one. Views of earlier builds find their columns by the
     /// name of the other branch, and the expressions of tables, which have no list, keep its type.
     pub(super) fn untaken(&self, written: &ast::Expr, s: &mut Scope<'_>) -> Result<Option<Expr>> {
@@ -110,6 +124,11 @@ impl Binder<'_> {
         (s.is_untaken, s.cache) = (false, cache);
         bound
     }
+}
+
+/// Whether this is AND or OR, and a constant among these operands has decided it.
+fn is_decided(function: &str, operands: &[Expr]) -> bool {
+    matches!(function, "and" | "or") && operands.iter().any(|e| truth(e) == Some(function == "or"))
 }
 
 /// A column in the place of a call that is refused here for its arguments, and in ClickHouse only when it is computed. One of constants

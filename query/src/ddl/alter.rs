@@ -41,6 +41,7 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
         only_definition(env, &table, &a.commands)?;
     }
     partition::follow_each_other(&a.commands)?;
+    super::alter_column::spare_one(&table, &a.commands)?;
     let detaches = a.commands.iter().any(|c| matches!(c, AlterCommand::DetachPartition { .. }));
     let clears_rows = |command: &AlterCommand| {
         let AlterCommand::ClearColumn { column, .. } = command else { return false };
@@ -176,7 +177,7 @@ fn changed_columns<'t>(table: &'t TableSchema, next: &TableSchema) -> Vec<&'t Co
 /// leave what is made of the column as it is.
 fn is_cleared_by_rows(env: &QueryEnv, t: &TableSchema, column: &str) -> bool {
     let is_read = |c: &ColumnDef| c.is_stored() && super::readers::is_materialized_from(t, c);
-    t.column_named(column).is_some_and(is_read) && !ttl::reads(&t.ttl_text, column)
+    t.engine != Engine::Memory && t.column_named(column).is_some_and(is_read) && !ttl::reads(&t.ttl_text, column)
         || env.shared.snapshots.detached_parts().iter().any(|p| p.table == t.id)
 }
 
@@ -333,7 +334,7 @@ pub(super) fn altered(
     change.sweep(&mut next);
     let visible: Vec<_> = next.declared().cloned().collect();
     if !visible.iter().any(|c| c.is_stored()) && next.engine != Engine::View {
-        return Err(Error::new(Code::BadArguments, "Cannot DROP or CLEAR all columns"));
+        return Err(super::alter_column::none_left());
     }
     // A view with parameters has none.
     if !visible.is_empty() {
@@ -366,7 +367,7 @@ pub(super) fn altered(
     if next.columns != table.columns {
         super::index::still_fit(env, table, &next)?;
     }
-    super::projection::check(env, &next)?;
+    super::projection::check(env, table, &next, commands)?;
     if next.event_time.is_none_or(|id| next.column(id).is_none_or(|c| c.hidden)) {
         next.event_time = event_time(&next.columns, &next);
     }

@@ -75,6 +75,26 @@ pub(super) fn to_clear(t: &TableSchema, if_exists: bool, name: &str) -> Result<V
     Ok(found)
 }
 
+pub(super) fn none_left() -> Error {
+    Error::new(Code::BadArguments, "Cannot DROP or CLEAR all columns")
+}
+
+/// Refuses a statement that clears all columns which it does not drop: ClickHouse counts those as gone too.
+pub(super) fn spare_one(t: &TableSchema, commands: &[AlterCommand]) -> Result<()> {
+    use AlterCommand::{AddColumn, ClearColumn, DropColumn};
+    let (mut gone, mut clears) = (Vec::new(), false);
+    for command in commands {
+        match command {
+            AddColumn { .. } => return Ok(()),
+            ClearColumn { column, .. } | DropColumn { column, .. } => gone.extend(meant(t, &column.value)),
+            _ => {}
+        }
+        clears |= matches!(command, ClearColumn { .. });
+    }
+    let is_all = t.columns.iter().enumerate().all(|(i, c)| c.hidden || gone.contains(&i));
+    if clears && is_all { Err(none_left()) } else { Ok(()) }
+}
+
 impl<'a> Columns<'a> {
     pub fn new(env: &'a Arc<QueryEnv>, table: &'a TableSchema) -> Columns<'a> {
         Columns {
@@ -105,7 +125,10 @@ impl<'a> Columns<'a> {
             ClearColumn { if_exists, column, partition } => {
                 refuse(partition.is_some(), "CLEAR COLUMN … IN PARTITION")?;
                 for (i, old) in to_clear(t, *if_exists, &column.value)? {
-                    self.clear(t, i, old)?;
+                    // As in ClickHouse, the rows of a Memory table keep their values.
+                    if t.engine != Engine::Memory {
+                        self.clear(t, i, old)?;
+                    }
                 }
             }
             ModifyColumn { if_exists, column, position } => self.modify(t, *if_exists, column, position.as_ref())?,
@@ -175,7 +198,7 @@ impl<'a> Columns<'a> {
             return Err(Error::new(Code::BadArguments, text));
         }
         let mut next = t.next_column();
-        let mut made = added(self.env, column, &mut next, false)?;
+        let mut made = added(self.env, &column.without_auto_increment(), &mut next, false)?;
         made.iter().try_for_each(|c| declarable(&c.ty))?;
         t.given_ids = next;
         if t.engine.is_merge_tree() || adds_blank(t) {
@@ -227,7 +250,9 @@ impl<'a> Columns<'a> {
             // Also one whose default this statement has changed: older rows may have their values nowhere else.
             if let Some(other) = dependent(t).or_else(|| dependent(self.table)) {
                 let text = format!("Cannot drop column `{}`, because column `{other}` depends on it", c.name);
-                return Err(Error::new(Code::IllegalColumn, text));
+                // Of a whole Nested ClickHouse only finds that the default has lost its meaning.
+                let code = if *c.name == *name { Code::IllegalColumn } else { Code::UnknownIdentifier };
+                return Err(Error::new(code, text));
             }
             if in_key(t, c) {
                 return Err(forbidden("DROP", &c.name));
@@ -276,7 +301,7 @@ impl<'a> Columns<'a> {
         column: &ast::ColumnDef,
         position: Option<&ColumnPosition>,
     ) -> Result<()> {
-        let name = &column.name.value;
+        let (name, column) = (&column.name.value, &column.without_auto_increment());
         let Some(i) = named(t, name) else {
             let text = format!("Wrong column. Cannot find column `{name}` to modify{}", near(t, name));
             return if if_exists { Ok(()) } else { Err(Error::new(Code::NotFoundColumnInBlock, text)) };

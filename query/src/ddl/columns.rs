@@ -1,7 +1,7 @@
 //! Columns as CREATE and ALTER declare them.
 
 use super::codecs::codec_of;
-use super::readers::{in_declared_key, is_among, reads_column};
+use super::readers::{in_declared_key, is_named, reads_column};
 use crate::agg::combinator::state::{checked, holds_its_results};
 use crate::bind::{Binder, cast, visible};
 use crate::exec::QueryEnv;
@@ -81,9 +81,9 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
     let flatten = env.settings.bool_or("flatten_nested", true)?;
     let ignored = env.settings.bool_or("compatibility_ignore_collation_in_create_table", true)?;
     refuse(c.collate.is_some() && !ignored, "COLLATE of a column")?;
-    if c.default.as_ref().is_some_and(|d| d.kind == ast::DefaultKind::AutoIncrement) {
+    if c.is_auto_increment() {
         if env.settings.bool_or("compatibility_ignore_auto_increment_in_create_table", false)? {
-            return added(env, &ast::ColumnDef { default: None, ..c.clone() }, next, nullable);
+            return added(env, &c.without_auto_increment(), next, nullable);
         }
         let text = "AUTO_INCREMENT is not supported. To ignore the keyword in column declaration, set `compatibility_ignore_auto_increment_in_create_table` to true";
         return Err(Error::new(Code::SyntaxError, text));
@@ -230,7 +230,8 @@ fn no_circle(columns: &[ColumnDef]) -> Result<()> {
         let Some(text) = &c.default else { continue };
         let read = columns_read(&expression_of(text)?);
         let others = columns.iter().filter(|o| !o.hidden && o.default.is_some());
-        needs.insert(&c.name, others.filter(|o| is_among(columns, &read, o)).map(|o| &*o.name).collect());
+        // As in ClickHouse, the default of a Nested's array may name the whole of that.
+        needs.insert(&c.name, others.filter(|o| is_named(columns, &read, o)).map(|o| &*o.name).collect());
     }
     // Who needs nobody that is left goes; a circle stays.
     while let Some(free) = needs.iter().find(|(_, of)| !of.iter().any(|n| needs.contains_key(n))).map(|(n, _)| *n) {

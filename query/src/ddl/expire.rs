@@ -16,6 +16,7 @@ use crate::bind::expiry::{Hidden, TtlView};
 use crate::engine::execute::with_binder;
 use crate::exec::runs::Runs;
 use crate::exec::{QueryEnv, run};
+use crate::expr::of_ttl;
 use crate::sql::ast::AlterCommand;
 use olly_types::port::{Merges, Settled};
 use olly_types::schema::{ColumnDef, TableSchema};
@@ -48,11 +49,6 @@ pub(super) struct Expiry<'a> {
 pub(super) fn expire(env: &Arc<QueryEnv>, table: &TableSchema, meant: &Meant, occasion: Occasion) -> Result<()> {
     let env = &Arc::new(env.as_of_server()?);
     let expiry = Expiry { env, table, occasion, arrived_by: None };
-    // The statement has none of these expressions, and the error of a function does not tell where that is called.
-    let named = |e: Error| match e.is_cut_short() {
-        true => e,
-        false => Error { message: format!("{} (TTL {})", e.message, ttl::all(table).join("; TTL ")), ..e },
-    };
     for step in expiry.steps()? {
         settled(env, table, |settled| {
             if let Step::Group(_) = step {
@@ -66,7 +62,7 @@ pub(super) fn expire(env: &Arc<QueryEnv>, table: &TableSchema, meant: &Meant, oc
             }
             expiry.take(step, meant, Some(settled))
         })
-        .map_err(named)?;
+        .map_err(|e| expiry.named(e, meant))?;
     }
     Ok(())
 }
@@ -127,10 +123,23 @@ impl Expiry<'_> {
         Ok(!is_empty)
     }
 
+    /// The error of a step as that of the TTL which fails for these rows, if one does. A function does not tell where it is called, so
+    /// each is computed by itself.
+    pub fn named(&self, e: Error, meant: &Meant) -> Error {
+        if e.is_cut_short() {
+            return e;
+        }
+        self.env.renew();
+        let bound = meant.bind(self.env, |b| b.computing_ttls(self.table, &meant.values));
+        let computed = bound.and_then(|bound| run::feed(self.env, bound, &mut |_| Ok(true)));
+        self.env.renew();
+        computed.err().filter(|own| !own.is_cut_short()).unwrap_or(e)
+    }
+
     /// Takes a step in parts that the caller has settled; `last`: for no later one. False: one was dropped meanwhile.
     pub fn take(&self, step: Step, meant: &Meant, last: Option<&dyn Settled>) -> Result<bool> {
         match step {
-            Step::Group(nth) => self.group(nth, meant, last),
+            Step::Group(nth) => self.group(nth, meant, last).map_err(|e| of_ttl(e, &self.table.ttl_text)),
             _ => rewrite_settled(self.env, self.table, meant, last, |b, now| self.rows(b, now, step, meant)),
         }
     }
@@ -190,7 +199,7 @@ impl Expiry<'_> {
             (Step::Group(_), _) => Hidden::InDefaults,
             (Step::Delete(_), _) => Hidden::None,
         };
-        TtlView { hidden, arrived_by: self.arrived_by }
+        TtlView { hidden, arrived_by: self.arrived_by, is_strict: true }
     }
 
     /// MATERIALIZE TTL does not mean a TTL that has come since it began, and was not to be applied.

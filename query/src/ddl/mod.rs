@@ -76,7 +76,7 @@ pub use readers::{key_reads, reads};
 pub use show::default_text;
 pub(crate) use subcolumns::subcolumns;
 pub(crate) use temporary::is_of_session;
-pub use text::{create_database_text, create_table_text, engine_full, key_list};
+pub use text::{create_database_text, create_table_text, engine_full, key_list, shown_keys};
 pub(crate) use ttl::{
     fallible_terms as fallible_terms_of_ttl, may_fail as ttl_may_fail, terms as terms_of_ttl, time_of_all_rows,
 };

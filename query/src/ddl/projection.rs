@@ -3,19 +3,25 @@
 //! Invariant: a projection's query binds over the table's columns, also after an ALTER.
 
 use super::columns::refuse;
+use crate::agg::combinator::state::{held, is_made_of};
 use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
-use crate::plan::Plan;
+use crate::plan::{AggCall, Plan};
 use crate::sql::display::{format_expr, format_projection, format_query, write_string};
 use crate::sql::{ast, column_name};
 use olly_types::partition::Partitions;
 use olly_types::schema::{ProjectionDef, TableSchema};
-use olly_types::{Code, Error, Result};
+use olly_types::ty::StateOf;
+use olly_types::{Code, Error, Result, Type};
 use std::rc::Rc;
 use std::sync::Arc;
 
 /// Columns that ClickHouse has in every part, and a projection may name.
 const OF_PARTS: &str = "_part_offset UInt64, _part_index UInt64";
+
+/// Settings by which aggregates keep the arguments that they are written with.
+const AS_WRITTEN: &str =
+    "optimize_arithmetic_operations_in_aggregate_functions = 0, optimize_injective_functions_inside_uniq = 0";
 
 fn illegal(text: String) -> Error {
     Error::new(Code::IllegalProjection, text)
@@ -50,7 +56,7 @@ pub(super) fn add(env: &Arc<QueryEnv>, t: &mut TableSchema, p: &ast::ProjectionD
     let made = recorded(env, p)?;
     let plan = bind(env, t, &made)?;
     let (has_to_aggregate, _) = projection_keys(&made.query);
-    if has_to_aggregate && !aggregates(&plan) && !env.is_copying_definition {
+    if has_to_aggregate && aggregation(&plan).is_none() && !env.is_copying_definition {
         return Err(Error::new(Code::BadArguments, format!("Projection {name} needs ORDER BY, or an aggregation")));
     }
     if !env.is_copying_definition {
@@ -81,8 +87,8 @@ fn check_order(env: &QueryEnv, p: &ast::ProjectionDef) -> Result<()> {
     Ok(())
 }
 
-fn aggregates(plan: &Plan) -> bool {
-    matches!(plan, Plan::Aggregate { .. }) || plan.inputs().into_iter().any(aggregates)
+fn aggregation(plan: &Plan) -> Option<&Plan> {
+    if matches!(plan, Plan::Aggregate { .. }) { Some(plan) } else { plan.inputs().into_iter().find_map(aggregation) }
 }
 
 /// `MODIFY PROJECTION`: it is said again, with other settings.
@@ -154,13 +160,56 @@ fn sorting_key(select: &ast::Select) -> Vec<&ast::Expr> {
     }
 }
 
-/// Whether the projections of a table fit its columns.
-pub(super) fn check(env: &Arc<QueryEnv>, t: &TableSchema) -> Result<()> {
+/// Whether the projections of a table fit its columns, as these commands have left them.
+pub(super) fn check(
+    env: &Arc<QueryEnv>,
+    before: &TableSchema,
+    t: &TableSchema,
+    commands: &[&ast::AlterCommand],
+) -> Result<()> {
+    let fits = |p: &ProjectionDef| {
+        let plan = bind(env, t, p)?;
+        let is_dropped = commands
+            .iter()
+            .any(|c| matches!(c, ast::AlterCommand::DropProjection { name, .. } if name.value == p.name));
+        match before.projections.iter().find(|old| old.name == p.name && !is_dropped) {
+            Some(old) if before.columns != t.columns => {
+                bind(env, before, old).map_or(Ok(()), |old| keeps_groups(&old, &plan))
+            }
+            _ => Ok(()),
+        }
+    };
     for p in &t.projections {
-        bind(env, t, p).map_err(|e| {
+        fits(p).map_err(|e| {
             let text = format!("Cannot apply ALTER because it breaks projection {}: {}", p.name, e.message);
             Error { message: text, ..e }
         })?;
+    }
+    Ok(())
+}
+
+/// ClickHouse has stored the keys and states of a projection's groups, and converts neither.
+fn keeps_groups(old: &Plan, new: &Plan) -> Result<()> {
+    let (Some(Plan::Aggregate { keys, aggs, .. }), Some(Plan::Aggregate { keys: new_keys, aggs: new_aggs, .. })) =
+        (aggregation(old), aggregation(new))
+    else {
+        return Ok(());
+    };
+    let stored = |ty: &Type| (held(ty), matches!(ty, Type::LowCardinality(_)));
+    for ((from, _), (to, _)) in keys.iter().zip(new_keys) {
+        if stored(&from.ty) != stored(&to.ty) {
+            let text = format!("Cannot ALTER column: a key would change from {} to {}", from.ty, to.ty);
+            return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
+        }
+    }
+    let state = |call: &AggCall| StateOf::new(&call.resolved.name, &call.resolved.parameters, &call.resolved.types);
+    for ((_, from), (_, to)) in aggs.iter().zip(new_aggs) {
+        let (from, to) = (Type::AggregateFunction(Arc::new(state(from))), state(to));
+        // A count is a number, whatever it counts.
+        if *to.function != *"count" && !is_made_of(&to, &from)? {
+            let text = format!("Conversion from {from} to {} is not supported", Type::AggregateFunction(Arc::new(to)));
+            return Err(Error::new(Code::CannotConvertType, text));
+        }
     }
     Ok(())
 }
@@ -180,9 +229,11 @@ fn bind(env: &Arc<QueryEnv>, t: &TableSchema, p: &ProjectionDef) -> Result<Plan>
     if select.from.is_some() {
         return Err(illegal(format!("projection {} reads a table", p.name)));
     }
-    let ast::Query::Select(rows) = crate::bind::view_query(&format!("SELECT 1 FROM null({structure})"))? else {
+    let rows = format!("SELECT 1 FROM null({structure}) SETTINGS {AS_WRITTEN}");
+    let ast::Query::Select(rows) = crate::bind::view_query(&rows)? else {
         return Err(illegal("rows of no table".to_string()));
     };
     select.from = rows.from;
+    select.settings = rows.settings;
     with_binder(env, |b| b.query(&ast::Query::Select(select), &Rc::default())).map(|bound| bound.plan)
 }

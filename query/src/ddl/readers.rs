@@ -9,14 +9,14 @@ use olly_types::ColumnId;
 use olly_types::schema::{ColumnDef, TableSchema};
 use std::sync::Arc;
 
+/// Spares parsing, which is asked for every pair of columns: a name is written as it is but for escapes and quotes around its parts.
+fn may_name(text: &str, name: &str) -> bool {
+    text.contains(name) || text.contains(['\\', '`'])
+}
+
 /// Whether an expression reads the column.
 pub fn reads(text: &str, column: &str) -> bool {
-    // Asked of every pair of columns; a name is written as it is but for escapes and quotes around its parts.
-    if !text.contains(column) && !text.contains(['\\', '`']) {
-        return false;
-    }
-    let read = expression_of(text).map(|e| columns_read(&e)).unwrap_or_default();
-    read.iter().any(|name| is_within(name, column))
+    may_name(text, column) && expression_of(text).is_ok_and(|e| columns_read(&e).iter().any(|n| is_within(n, column)))
 }
 
 /// Other columns that are called as if they were parts of this one: `http.status` beside `http`. Not those for which it has a part of
@@ -28,31 +28,33 @@ pub(super) fn namesakes(columns: &[ColumnDef], column: &ColumnDef) -> Vec<Arc<st
 }
 
 /// Whether one of the names that an expression reads means the column, or a part of it.
-pub(super) fn is_among(columns: &[ColumnDef], read: &[String], column: &ColumnDef) -> bool {
+pub(super) fn is_named(columns: &[ColumnDef], read: &[String], column: &ColumnDef) -> bool {
     let mut names = read.iter().filter(|name| is_within(name, &column.name));
     names.any(|name| !namesakes(columns, column).iter().any(|other| is_within(name, other)))
 }
 
-/// Whether an expression over these columns reads that one.
-pub(crate) fn reads_column(columns: &[ColumnDef], text: &str, column: &ColumnDef) -> bool {
-    reads(text, &column.name) && expression_of(text).is_ok_and(|e| is_among(columns, &columns_read(&e), column))
-        || reads_nested(columns, text, column)
+/// The same, or the whole of its Nested, where no column is called so.
+pub(super) fn is_among(columns: &[ColumnDef], read: &[String], column: &ColumnDef) -> bool {
+    let is_read = |nested: &str| {
+        read.iter().any(|name| name == nested) && columns.iter().all(|c| c.hidden || *c.name != *nested)
+    };
+    is_named(columns, read, column) || nested_of(column).is_some_and(is_read)
 }
 
-/// Whether an expression names the whole of the column's Nested, and no column or alias is called so.
-fn reads_nested(columns: &[ColumnDef], text: &str, column: &ColumnDef) -> bool {
-    let Some(nested) = nested_of(column).filter(|nested| reads(text, nested)) else { return false };
-    columns.iter().all(|c| c.hidden || *c.name != *nested)
-        && expression_of(text)
-            .is_ok_and(|mut e| inline_aliases(&mut e).is_err() || columns_read(&e).iter().any(|name| name == nested))
+/// Whether an expression over these columns reads that one.
+pub(crate) fn reads_column(columns: &[ColumnDef], text: &str, column: &ColumnDef) -> bool {
+    let nested = nested_of(column);
+    // An alias hides a Nested of its name. A column counts all the same: keys know no aliases.
+    may_name(text, nested.unwrap_or(&column.name))
+        && expression_of(text).is_ok_and(|mut e| {
+            nested.is_some() && inline_aliases(&mut e).is_err() || is_among(columns, &columns_read(&e), column)
+        })
 }
 
 /// The columns that some expressions read, also by way of the defaults of these.
 pub(crate) fn inputs<'t>(t: &'t TableSchema, mut texts: Vec<&'t str>) -> Vec<&'t ColumnDef> {
     let (mut read, mut unread): (_, Vec<&ColumnDef>) = (Vec::new(), t.columns.iter().collect());
-    while let Some(at) =
-        unread.iter().position(|c| texts.iter().any(|text| reads(text, &c.name) || reads_nested(&t.columns, text, c)))
-    {
+    while let Some(at) = unread.iter().position(|c| texts.iter().any(|text| reads_column(&t.columns, text, c))) {
         let column = unread.swap_remove(at);
         texts.extend(column.default.as_deref());
         read.push(column);

@@ -2,7 +2,7 @@
 //!
 //! [`olly_types::schema::TableSchema::setting`] reads `index_granularity` (parts), those that loosen the checks of keys (CREATE), the
 //! windows of deduplication (INSERT), `min_age_to_force_merge_seconds` (folding merges), `merge_with_ttl_timeout` and
-//! `ttl_only_drop_parts` (TTL merges), `materialize_ttl_recalculate_only` (ALTER),
+//! `ttl_only_drop_parts` (TTL merges), `materialize_ttl_recalculate_only` (ALTER), `max_partitions_to_read` (SELECT),
 //! those that forbid statements (`guards.rs`) or keep room on the disk (INSERT), and the limits that forbid merges in the background:
 //! `max_bytes_to_merge_at_max_space_in_pool`, `max_number_of_merges_with_ttl_in_pool`. The others decide how ClickHouse lays out,
 //! merges and throttles, are recorded, and change no answer; those that would are taken at their default only.

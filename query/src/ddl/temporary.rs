@@ -93,6 +93,7 @@ fn put(
 pub(super) fn alter(env: &Arc<QueryEnv>, name: &str, commands: &[AlterCommand]) -> Result<Outcome> {
     let before = existing(env, name)?;
     refuse(before.schema.engine == Engine::View, "ALTER of a temporary view")?;
+    super::alter_column::spare_one(&before.schema, commands)?;
     let held = env.shared.budget.reserve(before.columns.iter().map(|(_, a)| value_bytes(a)).sum())?;
     let done = commands.chunk_by(|a, b| !of_rows(a) && !of_rows(b)).try_for_each(|some| {
         let table = &existing(env, name)?.schema;

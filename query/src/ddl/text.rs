@@ -262,6 +262,19 @@ pub fn key_list(text: &str) -> String {
     expression_of(text).map_or_else(|_| text.to_string(), |e| key_text(&e))
 }
 
+/// The sorting and the primary key as `system.tables` has them: what descends as a whole is one part there.
+pub fn shown_keys(t: &TableSchema) -> (String, String) {
+    let whole = t.order_by_clause.strip_suffix(" DESC");
+    let shown = |text: &str| whole.map_or_else(|| text.to_string(), |whole| text.replacen(&key_list(whole), whole, 1));
+    let primary = match (t.primary_key_clause.is_empty(), t.primary_key_text.is_empty()) {
+        // `PRIMARY KEY ()` has a clause and no text.
+        (false, _) => t.primary_key_text.clone(),
+        (true, true) => shown(&t.sort_key_text),
+        (true, false) => shown(&t.primary_key_text),
+    };
+    (shown(&t.sort_key_text), primary)
+}
+
 /// Settings, each as it was written.
 fn as_written(all: &[(String, String)], written: &BTreeMap<String, String>) -> Vec<String> {
     all.iter().map(|(n, v)| written.get(n).cloned().unwrap_or_else(|| setting(n, v))).collect()

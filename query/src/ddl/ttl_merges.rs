@@ -178,7 +178,7 @@ fn round(env: &Arc<QueryEnv>, key: &Key, parts: &[PartId]) -> Result<Round> {
             Ok(())
         });
         // One part that is damaged, or too large for the room, does not keep the others' rows.
-        round.failed = round.failed.or(done.err());
+        round.failed = round.failed.or_else(|| done.err().map(|e| merge.expiry.named(e, &merge.only(vec![part]))));
     }
     if is_for_all {
         merge.merge_partition()?;

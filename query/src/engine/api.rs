@@ -316,6 +316,13 @@ pub trait SystemTables: Send + Sync {
     fn describe(&self, format: &str, _: &[u8], _: &SystemContext<'_>) -> Result<Vec<(String, Type)>> {
         Err(Error::unsupported(format!("reading format {format}")))
     }
+    /// The format of data of which nobody says it.
+    ///
+    /// # Errors
+    /// 715 where it is of none.
+    fn detect(&self, _: &[u8], _: &SystemContext<'_>) -> Result<&'static str> {
+        Err(Error::unsupported("reading formats"))
+    }
     /// 73 for a name that no format of ClickHouse has.
     fn check_format(&self, name: &str) -> Result<()>;
     /// Data without its compression.
@@ -370,6 +377,8 @@ pub struct SystemContext<'a> {
     pub unwanted: &'a BTreeSet<TableRef>,
     /// Whether it uses the numbers of parts and marks in `system.tables`, which take a look at rows.
     pub counts_parts: bool,
+    /// Whether a text of the catalog asks, which new refusals spare.
+    pub is_stored: bool,
 }
 
 /// Parts of the engine that queries and system tables share.

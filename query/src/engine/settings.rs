@@ -16,7 +16,7 @@ pub struct Settings {
 pub(crate) const BLOCK: usize = 65_409;
 
 /// Limits of what a query reads and of how it finds that, beside those of [`Limited`].
-const OTHER_LIMITS: [&str; 11] = [
+const OTHER_LIMITS: [&str; 12] = [
     "additional_table_filters",
     "force_data_skipping_indices",
     "force_index_by_date",
@@ -25,6 +25,7 @@ const OTHER_LIMITS: [&str; 11] = [
     "force_primary_key",
     "max_columns_to_read",
     "max_estimated_execution_time",
+    "max_partitions_to_read",
     "min_execution_speed",
     "min_execution_speed_bytes",
     "timeout_overflow_mode",

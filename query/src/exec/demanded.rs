@@ -137,11 +137,15 @@ pub(super) fn follows_key(env: &Arc<QueryEnv>, table: &TableSchema, e: &Expr, co
     Ok(is_key(e, false, columns, &key(env, table, &table.sort_key_text)?))
 }
 
+/// The id of the column at a place, where that is read as it is.
+fn whole(columns: Columns<'_>, i: usize) -> Option<u32> {
+    columns.get(i)?.as_ref().filter(|(c, _)| c.access == Access::Whole).map(|(c, _)| c.column.0)
+}
+
 /// One side of a comparison with constants. `exact`: by equality.
 fn is_key(mut e: &Expr, exact: bool, columns: Columns<'_>, key: &[Part]) -> bool {
-    let whole = |i: usize| columns.get(i)?.as_ref().filter(|(c, _)| c.access == Access::Whole).map(|(c, _)| c.column.0);
     loop {
-        let Some(text) = text(e, &whole) else { return false };
+        let Some(text) = text(e, &|i| whole(columns, i)) else { return false };
         let same = |p: &Part| p.text == text || p.column.as_ref() == Some(&text) && (exact || p.ordered);
         if key.iter().any(same) {
             return true;
@@ -223,7 +227,7 @@ pub(super) struct Index {
 }
 
 impl Index {
-    fn primary(env: &Arc<QueryEnv>, schema: &TableSchema) -> Result<Index> {
+    pub(super) fn primary(env: &Arc<QueryEnv>, schema: &TableSchema) -> Result<Index> {
         Ok(Index { parts: key(env, schema, &schema.primary_key_text)?, ranges: None })
     }
 
@@ -232,6 +236,14 @@ impl Index {
         let mut parts = key(env, schema, &schema.partition_key_text)?;
         parts.iter_mut().for_each(|p| p.ordered = true);
         Ok(Index { parts, ranges: None })
+    }
+
+    /// The same with the columns in which the values of their key are stored.
+    pub(super) fn of_stored_partitions(env: &Arc<QueryEnv>, schema: &TableSchema) -> Result<Index> {
+        let mut index = Index::of_partitions(env, schema)?;
+        let stored = schema.partition_key.iter().map(|id| format!("#{}", id.0));
+        index.parts.extend(stored.map(|text| Part { text, column: None, ordered: true }));
+        Ok(index)
     }
 
     /// Those for skipping data that the query's settings leave, with their names.
@@ -249,6 +261,12 @@ impl Index {
     pub(super) fn all(env: &Arc<QueryEnv>, schema: &TableSchema) -> Result<Vec<Index>> {
         let keys = [Index::primary(env, schema)?, Index::of_partitions(env, schema)?];
         Ok(keys.into_iter().chain(Index::skipping(env, schema)?.into_iter().map(|(_, index)| index)).collect())
+    }
+
+    /// Whether an expression reads nothing but its parts.
+    pub(super) fn decides(&self, e: &Expr, columns: Columns<'_>) -> bool {
+        let is_part = text(e, &|i| whole(columns, i)).is_some_and(|text| self.parts.iter().any(|p| p.text == text));
+        is_part || e.as_column().is_none() && e.children().iter().all(|own| self.decides(own, columns))
     }
 
     /// Whether it leaves out rows by a condition.

@@ -242,6 +242,7 @@ impl QueryEnv {
             cancel,
             unwanted: &NONE,
             counts_parts: true,
+            is_stored: false,
         }
     }
     /// Tables are looked at anew: a statement that changes one begins with all that was there, and ends with what it did.

@@ -46,6 +46,7 @@ pub mod memory;
 pub mod merged;
 pub mod most;
 pub mod most_groups;
+pub mod most_partitions;
 mod node;
 mod numbered;
 mod own;

@@ -3,6 +3,7 @@
 
 use super::limits::{Limit, ReadLimits};
 use super::merged::Merged;
+use super::most_partitions::MostPartitions;
 use super::node::leaf;
 use super::numbered::Numbered;
 use super::unread::Unread;
@@ -167,6 +168,7 @@ pub struct ScanTable {
     is_merged: bool,
     /// See [`Scan::is_cut_by_key`].
     is_cut_by_key: bool,
+    most_partitions: Option<MostPartitions>,
     limits: Vec<Limit>,
     snapshot: Snapshot,
     env: Env,
@@ -196,6 +198,7 @@ impl ScanTable {
             is_lookup: scan.is_lookup,
             is_merged: scan.is_merged,
             is_cut_by_key: scan.is_cut_by_key,
+            most_partitions: scan.most_partitions,
             limits: Limit::all(&scan.settings)?,
             snapshot: Snapshot(Arc::clone(&scan.snapshot)),
             env: Env(env),
@@ -264,6 +267,9 @@ impl TableProvider for ScanTable {
         }
         if super::demanded::is_wanted(&self.env.0) {
             self.demanded(projection, filters).map_err(to_df)?;
+        }
+        if let Some(most) = self.most_partitions {
+            most.check(&self.env.0, &*self.snapshot.0, filters, &|name| self.named(name), &request).map_err(to_df)?;
         }
         let whole = Arc::new(self.schema.project(projection)?);
         let numbered = Numbered::of(&mut request);

@@ -101,25 +101,26 @@ impl Unread {
     /// The rows beyond the granules that those would fill which meet the conditions.
     fn unmet(&self, batch: &ScanBatch, context: &EvalContext) -> u64 {
         // A condition may fail for rows that others keep from it.
-        let Ok(met) = self.met(batch, context) else { return 0 };
+        let Ok(met) = met(&self.conditions, batch, context).map(|met| met.count_set_bits()) else { return 0 };
         let by_index = batch.passed_by.iter().filter(|(column, _)| self.are_all || self.indexed.contains(column));
         let passed_over: usize = by_index.map(|(_, rows)| rows).sum();
         let granules = (met as u64).div_ceil(self.granularity);
         ((batch.rows + passed_over) as u64).saturating_sub(granules.saturating_mul(self.granularity))
     }
+}
 
-    fn met(&self, batch: &ScanBatch, context: &EvalContext) -> Result<usize> {
-        let columns: Vec<Column> = batch.arrays.iter().cloned().map(Column::Array).collect();
-        let mut met = BooleanBuffer::new_set(batch.rows);
-        for e in self.conditions.iter().filter(|_| batch.rows > 0) {
-            met &= truth(&eval(e, &columns, batch.rows, context)?.into_array(batch.rows)?)?.values();
-        }
-        Ok(met.count_set_bits())
+/// Which rows of a batch meet all conditions.
+pub(super) fn met(conditions: &[Expr], batch: &ScanBatch, context: &EvalContext) -> Result<BooleanBuffer> {
+    let columns: Vec<Column> = batch.arrays.iter().cloned().map(Column::Array).collect();
+    let mut met = BooleanBuffer::new_set(batch.rows);
+    for e in conditions.iter().filter(|_| batch.rows > 0) {
+        met &= truth(&eval(e, &columns, batch.rows, context)?.into_array(batch.rows)?)?.values();
     }
+    Ok(met)
 }
 
 /// A condition with its columns by their places in a batch; None where one is not there as it is.
-fn over_batch(e: &Expr, own: &Columns, read: &[ScanColumn]) -> Option<Expr> {
+pub(super) fn over_batch(e: &Expr, own: &Columns, read: &[ScanColumn]) -> Option<Expr> {
     let mut is_whole = true;
     let placed = e.rewrite(&mut |part| {
         let ExprKind::Column(i) = part.kind else { return None };

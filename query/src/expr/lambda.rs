@@ -1,6 +1,7 @@
 //! Lambdas as functions see them: a body over the elements of arrays, with the row's own columns in reach.
 
-use super::hoist::hoisted;
+use super::hoist::{hoisted, with_one_draw};
+use super::short::Place;
 use super::{Expr, ExprKind};
 use crate::func::{Column, EvalContext};
 use arrow::array::{Array, ArrayRef, DictionaryArray, UInt32Array};
@@ -161,6 +162,10 @@ impl LambdaFn {
         let mut parameters: Vec<Vec<Column>> =
             outer.map(|(own, out)| spread(own, &|i| Captured::Parameter(out, i))).collect::<Result<_>>()?;
         parameters.push(arguments.iter().map(|a| Column::Array(Arc::clone(a))).collect());
+        if self.body.has_random() {
+            let place = Place { columns: &columns, parameters: &parameters, rows: total, context: &self.context };
+            return with_one_draw(&self.body, &place)?.into_array(total);
+        }
         super::eval::eval_in(&self.body, &columns, &parameters, total, &self.context)?.into_array(total)
     }
 }

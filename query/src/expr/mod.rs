@@ -5,6 +5,7 @@
 
 pub mod copies;
 mod eval;
+mod failures;
 mod hoist;
 mod keyed;
 mod lambda;
@@ -17,6 +18,8 @@ pub mod turn;
 
 pub use eval::{eval, eval_call, repeat};
 pub(crate) use eval::{internal, without_nulls};
+pub(crate) use hoist::draw_may_fail;
+pub(crate) use failures::of_ttl;
 pub use keyed::KeyedRows;
 pub use lambda::LambdaFn;
 pub use set::{SharedSet, ValueSet};

@@ -2,6 +2,7 @@
 //! `if(x = 0, 0, intDiv(1, x))` does not divide by zero (ClickHouse's `short_circuit_function_evaluation = 'enable'`).
 
 use super::eval::{eval_in, internal};
+use super::failures::{self, CATCHING};
 use super::hoist::hoisted;
 use super::metered::array_of;
 use super::{Expr, ExprKind, repeat};
@@ -41,6 +42,7 @@ fn sees_all_rows(e: &Expr) -> bool {
 pub(crate) fn certain_arguments(e: &Expr) -> usize {
     match &e.kind {
         ExprKind::Call { function, .. } if CHOOSING.contains(&function.name) => 1,
+        ExprKind::Call { function, .. } if CATCHING.contains(&function.name) => 0,
         ExprKind::Lambda { .. } => 0,
         _ => usize::MAX,
     }
@@ -57,7 +59,7 @@ pub(super) struct Place<'a> {
 /// The arguments of a call that decides which of them count; nothing where all may be evaluated at once.
 pub(super) fn arguments(name: &str, args: &[Expr], place: &Place<'_>) -> Result<Option<Vec<Column>>> {
     if !CHOOSING.contains(&name) || !args.iter().skip(1).any(may_fail) {
-        return Ok(None);
+        return failures::arguments(name, args, place);
     }
     let logical = matches!(name, "and" | "or");
     let mut open = BooleanBuffer::new_set(place.rows);

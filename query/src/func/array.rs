@@ -4,7 +4,7 @@
 
 use super::coerce::{coerce, coerce_in};
 use super::num::*;
-use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
+use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls, PlainResult};
 use crate::expr::{internal, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
@@ -27,12 +27,13 @@ pub(super) const BASE: Function = Function {
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "array",
+        sees_nothing: true,
         arity: (0, usize::MAX),
         low_cardinality: LowCardinality::Own,
         syntax: "array(a, b, …), [a, b, …]",
         description: "An array of the values.",
         examples: &["SELECT [1, 2]"],
-        plain_result: Some(false),
+        plain_result: PlainResult::No,
         infer: array_type,
         eval: make,
         ..BASE

@@ -3,7 +3,7 @@
 use super::array::{BASE, bounds, choose, flat, item, same_array, same_lengths, with_default};
 use super::num::*;
 use super::order::By;
-use super::{Arg, Call, Column, Function};
+use super::{Arg, Call, Column, Function, PlainResult};
 use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, BooleanArray, ListArray, UInt32Array};
 use arrow::buffer::OffsetBuffer;
@@ -16,6 +16,7 @@ pub(super) const HIGHER: Function = Function { arity: (2, usize::MAX), lambda_pa
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "arrayMap",
+        plain_result: PlainResult::Items,
         syntax: "arrayMap(x -> …, a, …)",
         description: "The function of each element.",
         examples: &["SELECT arrayMap(x -> x + 1, [1, 2])"],

@@ -4,7 +4,7 @@ use super::array::{BASE, bounds, flat, item, list_of, lists, same_lengths};
 use super::array_change::{ASK_ITEMS, MAX_ITEMS};
 use super::array_lambda::{HIGHER, applied_plain};
 use super::num::*;
-use super::{Arg, Call, Function};
+use super::{Arg, Call, Function, PlainResult};
 use crate::expr::{internal, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, UInt32Array};
@@ -55,7 +55,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "replicate(x, a, …)",
         description: "The value as often as the arrays have elements.",
         examples: &["SELECT replicate(1, ['a', 'b', 'c'])"],
-        plain_result: Some(false),
+        plain_result: PlainResult::No,
         infer: |a| {
             a[1..].iter().try_for_each(|a| item(&a.ty, "replicate").map(|_| ()))?;
             Ok(Type::array(a[0].ty.clone()))

@@ -3,7 +3,7 @@
 use super::array::{BASE, bounds, choose, flat, item, keys, list_of, lists, same_lengths};
 use super::num::*;
 use super::seen::Seen;
-use super::{Arg, Call, Function};
+use super::{Arg, Call, Function, PlainResult};
 use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, ListArray, StructArray, UInt32Array};
@@ -68,7 +68,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "emptyArrayToSingle(a)",
         description: "The array, or an array of one default where it is empty.",
         examples: &["SELECT emptyArrayToSingle([])"],
-        plain_result: Some(false),
+        plain_result: PlainResult::No,
         infer: |a| item(&a[0].ty, "emptyArrayToSingle").map(|_| a[0].ty.clone()),
         eval: |c| {
             let list = list_of(c, 0)?;

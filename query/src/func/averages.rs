@@ -2,7 +2,7 @@
 
 use super::coerce::coerce_in;
 use super::num::{Native, array, illegal, natives, wides};
-use super::{Arg, Call, FUNCTION, Family, Function, Nulls, wide};
+use super::{Arg, Call, FUNCTION, Family, Function, Nulls, PlainResult, wide};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::typing::common_type;
@@ -31,7 +31,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "midpoint",
-        plain_result: Some(true),
+        plain_result: PlainResult::Whole,
         arity: (1, usize::MAX),
         syntax: "midpoint(a, b, …)",
         description: "The mean of numbers or times, towards zero where their common type has no halves; NULLs do not count.",

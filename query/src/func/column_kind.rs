@@ -13,6 +13,7 @@ const PLAIN: Function = Function { nulls: Nulls::Own, low_cardinality: LowCardin
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "toTypeName",
+        sees_nothing: true,
         of_type_alone: true,
         family: Family::Other,
         syntax: "toTypeName(x)",

@@ -15,6 +15,7 @@ const WHOLE: Function = Function { low_cardinality: LowCardinality::Own, determi
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "dumpColumnStructure",
+        sees_nothing: true,
         syntax: "dumpColumnStructure(x)",
         description: "The type and ClickHouse's columns in memory that hold the block's values, with their sizes.",
         examples: &["SELECT dumpColumnStructure(materialize(toNullable(1)))"],

@@ -12,6 +12,7 @@ const BASE: Function = Function { family: Family::Other, nulls: Nulls::Own, ..FU
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "toColumnTypeName",
+        sees_nothing: true,
         volatile: Some(true),
         arity: (1, 1),
         syntax: "toColumnTypeName(x)",

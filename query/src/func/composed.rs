@@ -1,6 +1,6 @@
 //! Functions that say nothing new: each is a call of others, and is typed and computed as that call.
 
-use super::{Arg, Call, EvalContext, FUNCTION, Family, Function, LowCardinality, Nulls};
+use super::{Arg, Call, EvalContext, FUNCTION, Family, Function, LowCardinality, Nulls, PlainResult};
 use crate::bind::call_named;
 use crate::expr::{Expr, empty_context, eval};
 use arrow::array::ArrayRef;
@@ -73,7 +73,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "nested(names, a, …)",
         description: "An array of tuples with names, one of each place of the arrays.",
         examples: &["SELECT nested(['a', 'b'], [1, 2], ['x', 'y'])"],
-        plain_result: Some(false),
+        plain_result: PlainResult::No,
         infer: |a| type_of(a, nested),
         eval: |c| evaluate(c, nested),
         ..COMPOSED

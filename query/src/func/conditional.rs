@@ -5,7 +5,7 @@ use super::blend::blend;
 use super::coerce::{coerce_bytes, coerce_elements, coerce_in};
 use super::logical::truth;
 use super::num::*;
-use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
+use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls, PlainResult};
 use crate::expr::{internal, metered, repeat};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, BooleanArray};
@@ -21,6 +21,7 @@ const NULLS: Function =
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "if",
+        sees_nothing: true,
         case_insensitive: true,
         syntax: "if(cond, then, else), cond ? then : else",
         description: "The second value where the condition is non-zero, else the third.",
@@ -33,6 +34,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "multiIf",
+        sees_nothing: true,
         aliases: &["caseWithoutExpression", "caseWithoutExpr"],
         case_insensitive: true,
         syntax: "multiIf(cond, then, …, else)",
@@ -103,6 +105,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "NULL where the values are equal, else the first.",
         examples: &["SELECT nullIf(1, 1)"],
         arity: (2, 2),
+        plain_result: PlainResult::Whole,
         infer: null_if_type,
         eval: null_if,
         ..NULLS
@@ -133,6 +136,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "isNullable",
+        sees_nothing: true,
         of_type_alone: true,
         syntax: "isNullable(x)",
         description: "Whether the type is Nullable.",
@@ -144,6 +148,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "toNullable",
+        sees_nothing: true,
         syntax: "toNullable(x)",
         description: "The value as a Nullable type.",
         examples: &["SELECT toNullable(1)"],

@@ -16,6 +16,7 @@ const CAST: Function = Function { arity: (2, 2), nulls: Nulls::Own, low_cardinal
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "CAST",
+        sees_nothing: true,
         aliases: &["_CAST"],
         case_insensitive: true,
         syntax: "CAST(x, 'T'), CAST(x AS T), x::T",
@@ -27,6 +28,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "accurateCastOrNull",
+        sees_nothing: true,
         syntax: "accurateCastOrNull(x, 'T')",
         description: "The value as a type, NULL where it does not fit.",
         examples: &["SELECT accurateCastOrNull(-1, 'UInt8')"],
@@ -36,6 +38,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "accurateCast",
+        sees_nothing: true,
         syntax: "accurateCast(x, 'T')",
         description: "The value as a type; one that does not fit is an error.",
         examples: &["SELECT accurateCast(1, 'UInt8')"],

@@ -10,7 +10,8 @@ use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 
-pub(super) const OR_DEFAULT: Function = Function { family: Family::Conversion, nulls: Nulls::Own, ..FUNCTION };
+pub(super) const OR_DEFAULT: Function =
+    Function { family: Family::Conversion, nulls: Nulls::Own, sees_nothing: true, ..FUNCTION };
 
 macro_rules! decimal {
     ($name:literal, $digits:literal) => {

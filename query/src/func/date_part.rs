@@ -99,6 +99,7 @@ pub const FUNCTIONS: &[Function] = &[
         + c.time % 60),
     Function {
         name: "toDayOfWeek",
+        constant_in_block: &[1, 2],
         aliases: &["DAYOFWEEK"],
         case_insensitive: true,
         arity: (1, 3),

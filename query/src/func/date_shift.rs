@@ -54,6 +54,7 @@ pub const FUNCTIONS: &[Function] = &[
     shift!("subtractYears", Year, -1, "n years earlier."),
     Function {
         name: "dateDiff",
+        constant_in_block: &[3],
         aliases: &["date_diff", "DATE_DIFF", "timestampDiff", "timestamp_diff", "TIMESTAMP_DIFF"],
         case_insensitive: true,
         arity: (3, 4),
@@ -68,6 +69,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "age",
+        constant_in_block: &[3],
         arity: (3, 4),
         syntax: "age(unit, start, end[, zone])",
         description: "Number of whole units between two times.",

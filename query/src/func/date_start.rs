@@ -53,6 +53,7 @@ pub const FUNCTIONS: &[Function] = &[
     Function { name: "toStartOfFiveMinute", ..alias_of_five() },
     Function {
         name: "toStartOfWeek",
+        constant_in_block: &[1, 2],
         arity: (1, 3),
         syntax: "toStartOfWeek(time[, mode[, zone]])",
         description: "First day of the week: Sunday in mode 0, Monday in mode 1.",
@@ -63,6 +64,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "toLastDayOfWeek",
+        constant_in_block: &[1, 2],
         arity: (1, 3),
         syntax: "toLastDayOfWeek(time[, mode[, zone]])",
         description: "Last day of the week: Saturday in mode 0, Sunday in mode 1.",

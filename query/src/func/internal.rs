@@ -63,9 +63,17 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "__computed",
-        syntax: "__computed(x)",
-        description: "1, once the value was computed without an error.",
+        arity: (2, 2),
+        syntax: "__computed(x, text)",
+        description: "1, once the value was computed without an error, which names the text as that of a TTL.",
         eval: |c| Ok(super::num::array(vec![1u8; c.rows])),
+        ..INTERNAL
+    },
+    Function {
+        name: "__orFalse",
+        syntax: "__orFalse(condition)",
+        description: "The condition, which does not hold in the rows for which it fails.",
+        eval: |c| c.array(0),
         ..INTERNAL
     },
     Function {

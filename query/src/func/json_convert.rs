@@ -10,6 +10,7 @@ use crate::expr::metered::hold_fixed;
 use arrow::datatypes::i256;
 use olly_types::text::{BestEffort, DateTimeInput, TextOptions, parse_best_effort, parse_float, parse_value};
 use olly_types::{Error, Result, Type, Value};
+use std::borrow::Cow;
 
 /// Elements from which on the memory of a tuple is looked at: `[]` makes them all.
 const WIDE_TUPLE: usize = 32;
@@ -93,7 +94,7 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
         Type::DateTime(_) | Type::DateTime64(..) => moment(v, ty, c)?,
         Type::Decimal(..) if ty.with_all_digits() != *ty => convert(v, &ty.with_all_digits(), c)?,
         Type::Decimal(p, s) => match v {
-            Json::Text(t) => olly_types::text::parse_decimal(t, *p, *s).ok().map(Value::Decimal),
+            Json::Text(t) => olly_types::text::parse_decimal(&up_to_exponent(t), *p, *s).ok().map(Value::Decimal),
             Json::Int(n) => Some(Value::Decimal(scaled(i128::from(*n), *p, *s)?)),
             Json::UInt(n) => Some(Value::Decimal(scaled(i128::from(*n), *p, *s)?)),
             Json::Double(f) => Some(Value::Decimal(as_written(*f, *p, *s).ok_or_else(overflow)?)),
@@ -102,7 +103,7 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
         Type::Wide(w) if !w.is_integer() => {
             let written = |number: String| parse_value(number.as_bytes(), ty, &c.options).ok();
             match v {
-                Json::Text(s) => parse_value(s, ty, &c.options).ok(),
+                Json::Text(s) => parse_value(&up_to_exponent(s), ty, &c.options).ok(),
                 Json::Int(n) => Some(written(n.to_string()).ok_or_else(overflow)?),
                 Json::UInt(n) => Some(written(n.to_string()).ok_or_else(overflow)?),
                 Json::Double(f) => Some(written(shortest_digits(*f)).ok_or_else(overflow)?),
@@ -201,6 +202,17 @@ fn member<'a>(v: &Json, mut members: impl Iterator<Item = (&'a [u8], i64)>) -> O
         _ => false,
     });
     found.map(|(_, number)| Value::Int(number))
+}
+
+/// A decimal's text without what follows its exponent, at which ClickHouse does not look here. An exponent that is no number is 0.
+fn up_to_exponent(text: &[u8]) -> Cow<'_, [u8]> {
+    let Some(at) = text.iter().position(|b| matches!(b, b'e' | b'E')) else { return text.into() };
+    let (number, rest) = text.split_at(at + 1);
+    let sign = usize::from(matches!(rest, [b'+' | b'-', ..]));
+    match sign + rest.iter().skip(sign).take_while(|b| b.is_ascii_digit()).count() {
+        0 if !rest.is_empty() => [number, b"0".as_slice()].concat().into(),
+        length => text.get(..number.len() + length).unwrap_or(text).into(),
+    }
 }
 
 fn scaled(n: i128, precision: u8, scale: u8) -> Result<i128> {

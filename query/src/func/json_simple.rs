@@ -115,13 +115,17 @@ fn float(s: &[u8]) -> f64 {
     let (is_negative, rest) = sign(s);
     let (whole, rest) = digits(rest);
     let (fraction, rest) = rest.strip_prefix(b".").map_or((&[][..], rest), digits);
+    let first = |all: &[u8], n: usize| magnitude(all.get(..n).unwrap_or(all)).unwrap_or(0);
+    let units = shifted(first(whole, COUNTED), whole.len().saturating_sub(COUNTED) as i64);
+    // Where the text ends at the exponent's letter it gives up, with what it has so far.
+    if matches!(rest, [b'e' | b'E']) {
+        return units;
+    }
     if whole.is_empty() && fraction.is_empty() {
         return read_float(&mut Cursor::whole(s)).unwrap_or(if is_negative { -0.0 } else { 0.0 });
     }
-    let first = |all: &[u8], n: usize| magnitude(all.get(..n).unwrap_or(all)).unwrap_or(0);
     let zeros = fraction.iter().take_while(|b| **b == b'0').count();
-    let mut value = shifted(first(whole, COUNTED), whole.len().saturating_sub(COUNTED) as i64)
-        + shifted(first(&fraction[zeros..], COUNTED), -(fraction.len().min(zeros + COUNTED) as i64));
+    let mut value = units + shifted(first(&fraction[zeros..], COUNTED), -(fraction.len().min(zeros + COUNTED) as i64));
     if let [b'e' | b'E', rest @ ..] = rest {
         let (is_small, rest) = sign(rest);
         let power = first(rest, 4) as i64;

@@ -3,7 +3,7 @@
 use super::array::{Containers, found};
 use super::coerce::coerce_in;
 use super::num::*;
-use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
+use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls, PlainResult};
 use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, MapArray, StructArray};
@@ -25,6 +25,7 @@ const TUPLE: Function = Function { family: Family::Tuple, ..BASE };
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "map",
+        sees_nothing: true,
         arity: (0, usize::MAX),
         syntax: "map(k, v, …)",
         description: "A map of the pairs, in order.",
@@ -38,7 +39,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "mapKeys(m)",
         description: "Keys in order.",
         examples: &["SELECT mapKeys(map('a', 1))"],
-        plain_result: Some(true),
+        plain_result: PlainResult::Whole,
         infer: |a| sides(&a[0].ty, "mapKeys").map(|(k, _)| Type::array(k)),
         eval: |c| side(c, true),
         ..BASE
@@ -48,7 +49,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "mapValues(m)",
         description: "Values in order.",
         examples: &["SELECT mapValues(map('a', 1))"],
-        plain_result: Some(true),
+        plain_result: PlainResult::Whole,
         infer: |a| sides(&a[0].ty, "mapValues").map(|(_, v)| Type::array(v)),
         eval: |c| side(c, false),
         ..BASE
@@ -81,6 +82,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "tuple",
+        sees_nothing: true,
         arity: (0, usize::MAX),
         syntax: "tuple(a, b, …), (a, b, …)",
         description: "A tuple of the values.",

@@ -229,6 +229,9 @@ fn applied(call: &Call<'_>) -> Result<(MapArray, ArrayRef, Type)> {
 
 fn conditions(call: &Call<'_>) -> Result<(MapArray, BooleanArray)> {
     let (map, out, ty) = applied(call)?;
+    if ty == Type::Nothing {
+        return Ok((map, vec![false; out.len()].into()));
+    }
     if !ty.base().is_integer() && *ty.base() != Type::Bool {
         return Err(illegal(&ty, "a condition over a map"));
     }

@@ -5,7 +5,7 @@ use super::num::*;
 use super::spans::{SECONDS, span_unit, time_delta};
 use super::text::{Texts, build, want_string};
 use super::text_lists::string_lists;
-use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
+use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls, PlainResult};
 use crate::expr::metered::array_of;
 use arrow::array::{ArrayRef, AsArray, BinaryViewBuilder};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -145,6 +145,7 @@ pub const FUNCTIONS: &[Function] = &[
     ),
     Function {
         name: "isZeroOrNull",
+        sees_nothing: true,
         nulls: Nulls::Own,
         syntax: "isZeroOrNull(x)",
         description: "Whether the value is zero or NULL.",
@@ -302,7 +303,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "tupleConcat(t, …)",
         description: "The elements of all tuples.",
         examples: &["SELECT tupleConcat((1, 'a'), (2, 3))"],
-        plain_result: Some(true),
+        plain_result: PlainResult::Whole,
         infer: |a| {
             let mut all = Vec::new();
             for a in a {

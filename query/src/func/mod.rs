@@ -262,6 +262,18 @@ pub enum LowCardinality {
     Own,
 }
 
+/// Where LowCardinality is taken out of the type that `infer` gives.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PlainResult {
+    /// As `Whole` in the family of arrays, whose functions see elements without it in ClickHouse; else as `No`.
+    ByFamily,
+    No,
+    /// Everywhere inside.
+    Whole,
+    /// Around the items of an array alone, not inside of these.
+    Items,
+}
+
 /// One argument while typing.
 #[derive(Clone, Debug)]
 pub struct Arg {
@@ -344,16 +356,19 @@ pub struct Function {
     /// Whether, for arguments of these types, its answer depends on which are constants: a subquery's constant column is then given to
     /// it as one. None: for no types.
     pub sees_constants: Option<fn(&[Type]) -> bool>,
+    /// The places of arguments that ClickHouse wants to be a constant in each block, which more is than its literals.
+    pub constant_in_block: &'static [usize],
     /// The place of an argument that does not tell a call from another, as a key of GROUP BY and the like.
     pub idle_argument: Option<usize>,
     /// Only the type of its one argument counts, so that its answer is a constant, and the argument is not computed.
     pub of_type_alone: bool,
+    /// It has a type of its own for an item of `[]`. What other functions make of one is of its type, `Nothing`.
+    pub sees_nothing: bool,
     pub nulls: Nulls,
     pub low_cardinality: LowCardinality,
     /// It is given arrays, tuples and maps without LowCardinality in them. Other functions deal with that, and some are faster by it.
     pub plain_inside: bool,
-    /// Whether its result has no LowCardinality inside. None: as its family has it, which of arrays is so.
-    pub plain_result: Option<bool>,
+    pub plain_result: PlainResult,
     /// Fewest and most arguments; checked before `infer` (error 42).
     pub arity: (usize, usize),
     /// Too few arguments are error 35, not 42.
@@ -397,12 +412,14 @@ pub const FUNCTION: Function = Function {
     always_zero: false,
     injective: false,
     sees_constants: None,
+    constant_in_block: &[],
     idle_argument: None,
     of_type_alone: false,
+    sees_nothing: false,
     nulls: Nulls::Propagate,
     low_cardinality: LowCardinality::Dictionary,
     plain_inside: false,
-    plain_result: None,
+    plain_result: PlainResult::ByFamily,
     arity: (0, usize::MAX),
     tells_too_few: false,
     infer: no_infer,

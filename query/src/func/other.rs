@@ -143,6 +143,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "ignore",
+        sees_nothing: true,
         arity: (0, usize::MAX),
         deterministic: true,
         syntax: "ignore(x, …)",
@@ -157,6 +158,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "indexHint",
+        sees_nothing: true,
         arity: (1, usize::MAX),
         deterministic: true,
         syntax: "indexHint(cond)",
@@ -169,6 +171,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "isConstant",
+        sees_nothing: true,
         volatile: Some(true),
         arity: (1, 1),
         deterministic: true,
@@ -183,6 +186,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "throwIf",
+        constant_in_block: &[1],
         volatile: Some(false),
         family: Family::Other,
         arity: (1, 3),

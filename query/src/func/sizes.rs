@@ -12,6 +12,7 @@ use olly_types::{Code, Error, Result, Type, Value};
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "byteSize",
+        sees_nothing: true,
         nulls: Nulls::Own,
         low_cardinality: LowCardinality::Own,
         syntax: "byteSize(x, …)",

@@ -5,7 +5,7 @@ use super::coerce::unpadded;
 use super::label_replace::expand;
 use super::num::{array, illegal, vals};
 use super::search::regex_of;
-use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
+use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls, PlainResult};
 use crate::expr::meter;
 use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
@@ -217,7 +217,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "timeSeriesStoreTags(id, tags[, name, value, …])",
         description: "The id; the query remembers the tags of its series.",
         examples: &["SELECT timeSeriesStoreTags(7, [('region', 'eu')], '__name__', 'up')"],
-        plain_result: Some(true),
+        plain_result: PlainResult::Whole,
         infer: |a| {
             if a[0].ty == Type::nullable(Type::Nothing) {
                 return Err(illegal(&a[0].ty, "timeSeriesStoreTags"));

@@ -1,7 +1,7 @@
 //! Tuples by the names of their elements.
 
 use super::num::illegal;
-use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
+use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls, PlainResult};
 use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, ListArray, StructArray};
 use arrow::datatypes::DataType;
@@ -20,6 +20,7 @@ const TUPLE: Function = Function {
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "flattenTuple",
+        plain_result: PlainResult::Whole,
         syntax: "flattenTuple(t)",
         description: "A named tuple with the elements of the tuples in it in their place; those in arrays as arrays.",
         examples: &["SELECT flattenTuple(CAST((1, (2, 3)), 'Tuple(a Int8, b Tuple(c Int8, d Int8))'))"],

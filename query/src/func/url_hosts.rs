@@ -32,7 +32,10 @@ pub const FUNCTIONS: &[Function] = &[
         netloc,
         "http://user:password@www.example.com:80/a"
     ),
-    port_of!("portRFC", "port by RFC 3986.", port, "http://user:password@example.com:80/"),
+    Function {
+        constant_in_block: &[1],
+        ..port_of!("portRFC", "port by RFC 3986.", port, "http://user:password@example.com:80/")
+    },
     Function {
         name: "URLHash",
         family: Family::Hash,

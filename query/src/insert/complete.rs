@@ -466,8 +466,18 @@ impl BatchCompleter {
     ) -> Result<BatchCompleter> {
         let missing = table.columns.iter().map(|c| c.id).filter(|id| like.column(*id).is_none());
         let made: HashSet<ColumnId> = missing.filter(is_wanted).collect();
+        // The fault would pass for that of each row.
+        let is_lacking = |def: &&ColumnDef| like.column(def.id).is_none() && !made.contains(&def.id);
+        let read = storable.iter().flat_map(Storable::terms).flat_map(Expr::columns);
+        if let Some(def) = read.filter_map(|i| table.columns.get(i)).find(is_lacking) {
+            return Err(Error::new(Code::LogicalError, format!("complete rows lack column {}", def.name)));
+        }
         let completer = Completer::computing(env, Arc::clone(table), |c| made.contains(&c.id))?;
         Ok(BatchCompleter { completer, made, storable })
+    }
+
+    pub fn table(&self) -> &TableSchema {
+        &self.completer.schema
     }
 
     /// Of the columns of a batch, by position, those that [`BatchCompleter::complete`] reads.

@@ -73,6 +73,10 @@ impl FileSink {
         let file = with_binder(env, |b| b.named_file(f))?;
         let compression = file.compression_of(&file.name);
         let NamedFile { files, mut name, format, .. } = file;
+        let Some(format) = format else {
+            let text = "The format of a file that is written must be given, or be told by the ending of its name";
+            return Err(Error::new(Code::CannotDetectFormat, text));
+        };
         env.counters.used.note(crate::engine::Used::Format, &format);
         let setting = |name| env.settings.bool_or(name, false);
         let anew = setting("engine_file_truncate_on_insert")?;

@@ -30,6 +30,7 @@ pub(crate) use input::INPUT;
 pub use made::partitions_of;
 pub(crate) use nested::{blank, structure as nested_of, structure_named as nested_of_name};
 pub use otlp::completing;
+pub(crate) use partitions::Touched;
 pub(crate) use routing::{by_routing, settle_routing};
 pub(crate) use statement::with_computed;
 pub use statement::{Pending, statement};

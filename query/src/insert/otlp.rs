@@ -132,14 +132,13 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
             let stale = keys_of_other_zones(&table);
             section.batch.columns.retain(|c| !stale.contains(&c.id));
             // All sections of a table's version have the same columns.
-            let (completer, storable) = &*completers.entry((table.id, table.version)).or_insert_with(|| {
-                let storable = Storable::of(env, &table).ok();
-                (BatchCompleter::new(env, &table, &section.batch, |_| true, storable.clone()).ok(), storable)
+            let completer = &*completers.entry((table.id, table.version)).or_insert_with(|| {
+                BatchCompleter::new(env, &table, &section.batch, |_| true, Storable::of(env, &table).ok()).ok()
             });
-            let whole = |batch: &Batch| Completion::of(env, &table, completer.as_ref()?, batch).ok();
+            let whole = |batch: &Batch| Completion::of(env, completer.as_ref()?, batch).ok();
             let (mut completion, mut violated) = (whole(&section.batch), Vec::new());
             if completion.is_none()
-                && let Some(failed) = take_failing(env, &table, storable.clone(), &mut section.batch)?
+                && let Some(failed) = take_failing(env, &table, &mut section.batch)?
             {
                 violated.push(failed);
                 completion = whole(&section.batch);
@@ -154,7 +153,7 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
                         (read_by_checks(&table, &[]), stale.into_iter().chain(numbers).collect::<Vec<_>>());
                     let is_needed = |id: &ColumnId| read.contains(id) || kept.contains(id);
                     let checks = BatchCompleter::new(env, &table, &section.batch, is_needed, None)?;
-                    let mut checked = Completion::of(env, &table, &checks, &section.batch)?;
+                    let mut checked = Completion::of(env, &checks, &section.batch)?;
                     checked.added.columns.retain(|c| kept.contains(&c.id));
                     checked
                 }
@@ -177,12 +176,8 @@ fn read_by_checks(table: &TableSchema, others: &[String]) -> Vec<ColumnId> {
 
 /// Takes the rows out of a batch for which a constraint or a TTL of its table cannot be computed. An error names no row, so they are
 /// found by halves. What fails without any rows, or at a limit, is not their fault, and takes none.
-fn take_failing(
-    env: &Arc<QueryEnv>,
-    table: &Arc<TableSchema>,
-    storable: Option<Storable>,
-    batch: &mut Batch,
-) -> Result<Option<Violation>> {
+fn take_failing(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, batch: &mut Batch) -> Result<Option<Violation>> {
+    let storable = Storable::of(env, table).ok();
     let read = read_by_checks(table, &terms_of_ttl(table)?.iter().map(format_expr).collect::<Vec<_>>());
     let Ok(checks) = BatchCompleter::new(env, table, batch, |id| read.contains(id), storable) else { return Ok(None) };
     let all = checks.read_of(batch)?;
@@ -238,7 +233,8 @@ struct Completion {
 }
 
 impl Completion {
-    fn of(env: &QueryEnv, table: &TableSchema, completer: &BatchCompleter, batch: &Batch) -> Result<Completion> {
+    fn of(env: &QueryEnv, completer: &BatchCompleter, batch: &Batch) -> Result<Completion> {
+        let table = completer.table();
         let (mut kept, mut violations) = (BooleanBuffer::new_set(batch.rows), Vec::new());
         let mut added = completer.complete(env, batch.rows, completer.read_of(batch)?, |constraint, holds| {
             let before = kept.count_set_bits();

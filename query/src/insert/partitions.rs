@@ -15,7 +15,7 @@ use std::sync::Arc;
 const VALUE_BYTES: u64 = 1 << 10;
 
 /// The partitions of a block, numbered in the order of their first rows.
-pub(super) struct Touched {
+pub(crate) struct Touched {
     keys: Vec<(ArrayRef, Type)>,
     /// The first row of each.
     firsts: Vec<usize>,

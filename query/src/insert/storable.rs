@@ -5,16 +5,15 @@ use super::partitions::check_keys;
 use crate::bind::Binder;
 use crate::ddl::fallible_terms_of_ttl;
 use crate::exec::QueryEnv;
-use crate::expr::{Expr, eval, may_fail};
+use crate::expr::{Expr, eval, may_fail, of_ttl};
 use crate::sql::display::format_expr;
 use arrow::array::ArrayRef;
 use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, TableSchema};
-use olly_types::{Code, ColumnId, Error, Result};
+use olly_types::{ColumnId, Result};
 use std::sync::Arc;
 
 /// What a table asks of its rows beside its constraints.
-#[derive(Clone)]
 pub(super) struct Storable {
     table: Arc<TableSchema>,
     /// Terms of its TTLs over its columns by position, each with its text; and the server's settings, by which they are computed.
@@ -57,18 +56,12 @@ impl Storable {
         self.ttl.iter().flat_map(|(terms, _)| terms).map(|(term, _)| term)
     }
 
-    /// `arrays`: the table's columns by position.
+    /// `arrays`: the table's columns by position, at least those that the terms read.
     pub fn check_ttl(&self, rows: usize, arrays: &[Option<ArrayRef>]) -> Result<()> {
         let Some((terms, server)) = &self.ttl else { return Ok(()) };
-        // Also for no rows, or the fault would pass for that of each row.
-        let lacking = self.terms().flat_map(Expr::columns).find(|i| arrays.get(*i).is_none_or(Option::is_none));
-        if let Some(def) = lacking.and_then(|i| self.table.columns.get(i)) {
-            return Err(Error::new(Code::LogicalError, format!("complete rows lack column {}", def.name)));
-        }
         let values = inputs(arrays);
         for (term, text) in terms {
-            let named = |e: Error| Error { message: format!("{} (TTL {text})", e.message), ..e };
-            eval(term, &values, rows, &server.context).map_err(named)?;
+            eval(term, &values, rows, &server.context).map_err(|e| of_ttl(e, text))?;
         }
         Ok(())
     }

@@ -30,7 +30,7 @@ pub(super) fn give(
     match &mut from.first.kind {
         TableExprKind::Subquery(q) if takes_all => give(binder, q, table, columns)?,
         // Its values are of the types that it has by itself.
-        TableExprKind::Function(f) if takes_all && f.name.eq_ignore_ascii_case("format") && f.args.len() == 2 => {
+        TableExprKind::Function(f) if takes_all && f.name.eq_ignore_ascii_case("format") && f.args.len() <= 2 => {
             let own = binder.names_in(f)?;
             if own.len() == columns.len() && columns.iter().all(|(name, _)| own.contains(name)) {
                 let column = |(name, _): &(String, Type)| {

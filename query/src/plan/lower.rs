@@ -20,6 +20,7 @@ use crate::exec::array_join::ArrayJoin;
 use crate::exec::limits::Limit;
 use crate::exec::made::MadeTable;
 use crate::exec::most_groups::CountGroups;
+use crate::exec::most_partitions::note_groups;
 use crate::exec::source::{NumbersTable, ScanTable};
 use crate::exec::unread::note_first_rows;
 use crate::expr::{Expr, ExprKind};
@@ -379,6 +380,7 @@ impl<'a> Lower<'a> {
             let count = olly_types::value::array_of(&[Value::UInt(rows)], &Type::UInt64)?;
             return self.plan(&Plan::Values { columns: vec![column.clone()], arrays: vec![count], rows: 1 });
         }
+        note_groups(self.env, input, keys, aggs)?;
         let extremes = if keys.is_empty() && sets.is_none() { with_extremes(self.env, input, aggs) } else { None };
         let input = extremes.as_ref().unwrap_or(input);
         let below = input;

@@ -25,6 +25,7 @@ use crate::engine::size_limits::SizeLimit;
 use crate::exec::extremes::Seen;
 use crate::exec::fill_row::FillColumn;
 use crate::exec::fold::Stay;
+use crate::exec::most_partitions::MostPartitions;
 use crate::exec::set_operation::SetOperation;
 use crate::exec::system_rows::Unmade;
 use crate::exec::totals::{Sums, Totals};
@@ -76,6 +77,7 @@ pub struct Scan {
     pub is_merged: bool,
     /// Only the first rows in the order of its key are wanted, or the extremes of that: ClickHouse reads little else.
     pub is_cut_by_key: bool,
+    pub most_partitions: Option<MostPartitions>,
     /// Of the query that reads it, for their limits.
     pub settings: Rc<Settings>,
 }

@@ -313,7 +313,7 @@ pub const SETTINGS: &[Setting] = &[
     row("max_parser_depth", UInt, "UInt64", "1000", Works, "Limits maximum recursion depth in the recursive descent parser"),
     row("max_partition_size_to_drop", UInt, "UInt64", "50000000000", Works, "Restriction on dropping partitions in query time"),
     row("max_partitions_per_insert_block", UInt, "UInt64", "100", Works, "Limits the maximum number of partitions in a single inserted block"),
-    row("max_partitions_to_read", Int, "Int64", "-1", DefaultOnly, "Limits the maximum number of partitions that can be accessed in a single query"),
+    row("max_partitions_to_read", Int, "Int64", "-1", Works, "Limits the maximum number of partitions that can be accessed in a single query"),
     row("max_query_size", UInt, "UInt64", "262144", Works, "The maximum number of bytes of a query string parsed by the SQL parser"),
     row("max_read_buffer_size", UInt, "NonZeroUInt64", "1048576", Accepted, "The maximum size of the buffer to read from the filesystem"),
     row("max_recursive_cte_evaluation_depth", UInt, "UInt64", "1000", Works, "Maximum limit on recursive CTE evaluation depth"),

@@ -114,6 +114,19 @@ pub struct ColumnDef {
     pub span: Span,
 }
 
+impl ColumnDef {
+    /// Whether it says `AUTO_INCREMENT`.
+    pub fn is_auto_increment(&self) -> bool {
+        self.default.as_ref().is_some_and(|d| d.kind == DefaultKind::AutoIncrement)
+    }
+
+    /// The same as if it did not. So ALTER takes it, whatever the settings are.
+    #[must_use]
+    pub fn without_auto_increment(&self) -> ColumnDef {
+        ColumnDef { default: self.default.clone().filter(|_| !self.is_auto_increment()), ..self.clone() }
+    }
+}
+
 #[derive(Debug, Clone, PartialEq)]
 pub struct ColumnDefault {
     pub kind: DefaultKind,
@@ -127,7 +140,7 @@ pub enum DefaultKind {
     Materialized,
     Alias,
     Ephemeral,
-    /// `AUTO_INCREMENT`, which ClickHouse parses and refuses.
+    /// `AUTO_INCREMENT`, which ClickHouse parses, and refuses or passes over.
     AutoIncrement,
 }
 

@@ -65,6 +65,7 @@ fn moved(call: &Resolved, rows: &Rows<'_>, to: impl Fn(i64, i64) -> i64) -> Resu
     match rows.args.get(2) {
         Some(default) => pick(values, at, default),
         None if !at.contains(&NONE) => pick(values, at, values),
-        None => pick(values, at, &array_of(&[Value::zero_of(&call.result)?], &call.result)?),
+        // An Enum is 0 there even without such a member: `lag(level) != level` holds in the first row.
+        None => pick(values, at, &array_of(&[Value::blank_of(&call.result)], &call.result)?),
     }
 }

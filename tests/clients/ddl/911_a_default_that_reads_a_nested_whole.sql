@@ -3,7 +3,6 @@ CREATE TABLE t (k UInt8, n Nested(a UInt8, b String), first UInt8 MATERIALIZED n
 INSERT INTO t VALUES (1, [7], ['x']);
 ALTER TABLE t DROP COLUMN n.a;
 ALTER TABLE t DROP COLUMN n.b;
--- code: 44
 ALTER TABLE t DROP COLUMN n;
 SELECT *, first FROM t;
 ALTER TABLE t DROP COLUMN first;

@@ -46,7 +46,8 @@ pub fn read_time(c: &mut Cursor<'_>, precision: Option<u8>) -> Result<i128> {
     if negative {
         c.advance(1);
     }
-    if !c.peek().is_some_and(|d| d.is_ascii_digit()) {
+    // Behind a minus, and only there, ClickHouse takes a fraction alone.
+    if !c.peek().is_some_and(|d| d.is_ascii_digit() || d == b'.' && negative && precision.is_some()) {
         return Err(Error::new(
             Code::CannotParseDateTime,
             "Cannot parse time: invalid first character: Cannot parse Time from String",

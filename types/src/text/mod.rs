@@ -40,7 +40,7 @@ pub use number::{
     write_float64, write_int,
 };
 pub use print::{Parts, Printer, print, print_value};
-pub use read::{Cursor, parse_text, parse_value, read_quoted, ticks_in_range, time_within};
+pub use read::{Cursor, parse_text, parse_value, read_quoted, ticks_in_range, time_within, without_advice};
 pub use room::Room;
 pub use shown::Shown;
 pub use string::{quote, read_escape, read_quoted_string, unchecked_hex, unescape, write_escaped, write_quoted};

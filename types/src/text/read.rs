@@ -246,6 +246,18 @@ fn incomplete(e: Error, text: &[u8], ty: &Type) -> Error {
     trailing(text, 0, ty)
 }
 
+const NOTE_BEGINS: &str = ". Note: there are ";
+const NOTE_ENDS: &str = " functions, which returns zero/NULL instead of throwing exception";
+
+/// The message of an error without the advice to read a text that is no number as zero.
+pub fn without_advice(message: &str) -> String {
+    let around = || {
+        let (rest, behind) = message.rsplit_once(NOTE_ENDS)?;
+        Some([rest.rsplit_once(NOTE_BEGINS)?.0, behind].concat())
+    };
+    around().unwrap_or_else(|| message.to_string())
+}
+
 fn trailing(text: &[u8], at: usize, ty: &Type) -> Error {
     let shown = String::from_utf8_lossy(text);
     let place = if at == 0 {
@@ -254,9 +266,7 @@ fn trailing(text: &[u8], at: usize, ty: &Type) -> Error {
         format!("position {at} (parsed just '{}')", String::from_utf8_lossy(text.get(..at).unwrap_or(text)))
     };
     let note = if ty.is_number() || ty.is_wide_integer() {
-        format!(
-            ". Note: there are to{ty}OrZero and to{ty}OrNull functions, which returns zero/NULL instead of throwing exception"
-        )
+        format!("{NOTE_BEGINS}to{ty}OrZero and to{ty}OrNull{NOTE_ENDS}")
     } else {
         String::new()
     };

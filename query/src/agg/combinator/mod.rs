@@ -18,7 +18,7 @@ pub mod state;
 mod tuple;
 
 pub(super) use around::{Never, feeding, finishing};
-pub use resolved::{Resolved, resolve, resolve_call};
+pub use resolved::{Resolved, merging_or_null, resolve, resolve_call};
 pub(super) use rows::filter_rows;
 pub use rows::truth;
 
@@ -247,9 +247,9 @@ impl Combined {
         if nulls == AggregateNulls::Own {
             return Treatment { seen: full, skips: false, null_result: false, conditional: false, never: false };
         }
-        // NULL as a condition is false, and makes no result Nullable, but where a group without rows has a result of its own.
+        // NULL as a condition is false, and makes no result Nullable, but behind -Distinct, and where a group without rows has a result of its own.
         let apart = match self {
-            Combined::With(c, _) if c.name == rows::OR_DEFAULT.name => false,
+            Combined::With(c, _) if c.name == rows::OR_DEFAULT.name || c.name == distinct::DISTINCT.name => false,
             Combined::With(c, _) if c.name == rows::OR_NULL.name && self.counts() => false,
             _ => self.has_condition(),
         };

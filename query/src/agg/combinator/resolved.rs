@@ -3,6 +3,7 @@
 use super::{Combined, rows, state};
 use crate::agg::ties::BlockSearch;
 use crate::agg::{AggregateNulls, Repeats, States, Summation};
+use olly_types::error::tried;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -117,10 +118,23 @@ pub fn resolve(name: &str, parameters: Vec<Value>, types: &[Type]) -> Result<Res
     Ok(Resolved { name: name.to_string(), parameters, types: types.to_vec(), result, function, is_in_turn: false })
 }
 
+/// The -OrNullMerge that a name with -MergeOrNull at its end means; None of counts, lists of quantiles and other names.
+pub fn merging_or_null(name: &str) -> Option<String> {
+    let turned = format!("{}OrNullMerge", name.strip_suffix("MergeOrNull")?);
+    let base = Combined::find(&turned)?.base().name;
+    (!super::stays_when_empty(base) && !super::is_list(base)).then_some(turned)
+}
+
 /// [`resolve`] for a call in a query: -IfOrNull at the end is -OrNullIf, so that it is NULL where no row meets the condition, and an
 /// array is empty. Not so of those that skip NULLs and keep their type (`countIfOrNull` is 0), of lists of quantiles, of other results that
-/// cannot be NULL, before another suffix, or in `arrayReduce`. Likewise -IfDistinct at the end is -DistinctIf.
+/// cannot be NULL, before another suffix, or in `arrayReduce`. Likewise -IfDistinct at the end is -DistinctIf,
+/// and -MergeOrNull of states of -OrNull is -OrNullMerge.
 pub fn resolve_call(name: &str, parameters: Vec<Value>, types: &[Type]) -> Result<Resolved> {
+    if let Some(turned) = merging_or_null(name)
+        && let Some(turned) = tried(resolve(&turned, parameters.clone(), types))?
+    {
+        return Ok(turned);
+    }
     let written = resolve(name, parameters, types)?;
     // A condition alone would leave nothing to be distinct.
     if let Some(rest) = name.strip_suffix("IfDistinct").filter(|_| types.len() > 1) {

@@ -185,7 +185,7 @@ fn fed(name: &str, arguments: Vec<Type>) -> (String, Vec<Type>) {
 }
 
 /// A type by the values that it holds: without names, zones and dictionaries, and a decimal with all digits of its width.
-fn held(ty: &Type) -> Type {
+pub fn held(ty: &Type) -> Type {
     match ty.unnamed().without_low_cardinality() {
         Type::Bool => Type::UInt8,
         Type::Nullable(t) => Type::nullable(held(t)),

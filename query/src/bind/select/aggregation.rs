@@ -202,12 +202,22 @@ impl Binder<'_> {
         if most.is_some() && all_sets.as_ref().is_some_and(|sets| !sets.of_rows) {
             return Err(Error::unsupported("setting max_rows_to_group_by with GROUPING SETS"));
         }
+        let mut written_id = None;
         if let Some(sets) = all_sets.as_mut().filter(|_| !aggs.is_empty()) {
             let is_constant = !keys.is_empty() && keys.iter().all(|(_, key)| key.as_literal().is_some());
             sets.of_rows |= self.settings().bool_or(OF_ANY_KEYS, false)?
                 || is_constant && self.settings().bool_or(OF_CONSTANTS, true)?;
+            if !sets.of_rows {
+                written_id = self.without_constant_sets(&mut keys, sets)?;
+            }
         }
-        plan = Plan::Aggregate { input: plan.into(), keys, aggs, sets: all_sets, states, most };
+        // Of `GROUPING SETS (())` without aggregates ClickHouse leaves the rows as they are.
+        if !keys.is_empty() || !aggs.is_empty() {
+            plan = Plan::Aggregate { input: plan.into(), keys, aggs, sets: all_sets, states, most };
+        }
+        if let Some(id) = written_id {
+            plan = Plan::Extend { input: plan.into(), exprs: vec![id] };
+        }
         let add = |plan: Plan, totals: &Option<Totals>| match totals {
             Some(t) => Plan::Totals { input: plan.into(), sums: t.sums(), states: merged.clone(), sets },
             None => plan,

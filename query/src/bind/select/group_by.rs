@@ -1,14 +1,14 @@
 //! GROUP BY: its keys, and the sets of them that ROLLUP, CUBE and GROUPING SETS stand for.
 
 use super::{Binder, Scope};
-use crate::bind::Clause;
 use crate::bind::grouping::{Grouped, all_keys};
 use crate::bind::position::{item_at, position};
 use crate::bind::star::Item;
+use crate::bind::{Clause, coerce};
 use crate::expr::Expr;
 use crate::plan::{Col, GroupingSets};
 use crate::sql::ast;
-use olly_types::{Error, Result, Type};
+use olly_types::{Error, Result, Type, Value};
 use std::collections::HashMap;
 
 /// What GROUP BY says.
@@ -231,8 +231,10 @@ impl Binder<'_> {
                     let what = "group_by_use_nulls = 1 with a constant tuple as a key, or aliases that name each other";
                     return Err(Error::unsupported(what));
                 }
-                if key.ty.can_be_nullable() || matches!(key.ty, Type::LowCardinality(_)) {
+                if key.ty.can_be_nullable() {
                     column.ty = Type::nullable(key.ty.clone());
+                } else if matches!(key.ty.unnamed(), Type::LowCardinality(_)) {
+                    column.ty = Type::nullable(key.ty.unnamed().clone());
                 }
             }
             // What aliases were bound to has no NULL yet.
@@ -240,6 +242,29 @@ impl Binder<'_> {
         }
         group.sets = Some(GroupingSets { sets, id: self.fresh(), of_rows });
         Ok(())
+    }
+
+    /// A set of constants alone has a group of no rows, as the empty one has. Where there is such a set, the constants, which nobody
+    /// reads, are taken out of the keys. Gives what then makes [`GroupingSets::id`] as it is for the sets that were written.
+    pub(super) fn without_constant_sets(
+        &self,
+        keys: &mut Vec<(Col, Expr)>,
+        sets: &mut GroupingSets,
+    ) -> Result<Option<(Col, Expr)>> {
+        let varies = |(_, key): &(Col, Expr)| key.as_literal().is_none();
+        let kept: Vec<usize> = (0..keys.len()).filter(|place| keys.get(*place).is_some_and(varies)).collect();
+        if sets.sets.iter().all(|set| set.is_empty() || set.iter().any(|place| kept.contains(place))) {
+            return Ok(None);
+        }
+        let written = ids_of(&sets.sets, keys.len());
+        keys.retain(varies);
+        for set in &mut sets.sets {
+            *set = set.iter().filter_map(|place| kept.binary_search(place).ok()).collect();
+        }
+        let column = Col { id: std::mem::replace(&mut sets.id, self.fresh()), ty: Type::UInt64 };
+        let args = vec![Expr::column(sets.id, Type::UInt64), ids_of(&sets.sets, keys.len()), written];
+        let id = coerce(self.simple_call("transform", args)?, &column.ty, &self.env.context)?;
+        Ok(Some((column, id)))
     }
 
     /// The expression that a position means where it lies behind a `*` of the list, or is a part of what that stands for.
@@ -268,6 +293,19 @@ impl Binder<'_> {
         let Some(n) = position(e) else { return Ok(None) };
         Ok(self.settings().bool_or("enable_positional_arguments", true)?.then_some(n))
     }
+}
+
+/// The array of what [`GroupingSets::id`] is for each set. Above the bits of so many `keys` DataFusion counts how often it stood before.
+fn ids_of(sets: &[Vec<usize>], keys: usize) -> Expr {
+    let mut counts: HashMap<u64, u64> = HashMap::new();
+    let mut ids = Vec::with_capacity(sets.len());
+    for set in sets {
+        let without = (0..keys).fold(0u64, |bits, place| (bits << 1) | u64::from(!set.contains(&place)));
+        let before = counts.entry(without).or_default();
+        ids.push(Value::UInt((*before << keys) | without));
+        *before += 1;
+    }
+    Expr::literal(Value::Array(ids.into()), Type::array(Type::UInt64))
 }
 
 /// How often the most frequent set stands again, in any order of its keys.

@@ -47,13 +47,23 @@ impl Binder<'_> {
                 }
             }
             Some(ast::OrderBy::Items { items: list, .. }) => {
+                let mut collated: Vec<(&ast::Expr, String)> = Vec::new();
                 for (written, o) in list.iter().enumerate() {
                     let mut expr = match self.position(&o.expr)? {
                         Some(n) => self.counted_copy(&item_at(items, n)?.expr)?,
                         None => self.one_column(&o.expr, s)?,
                     };
+                    // ClickHouse sorts by a key once: what its collation takes for equal stays so.
+                    let is_again = |(earlier, key): &(&ast::Expr, String)| {
+                        *key == expr.key() && !are_two_columns(earlier, &o.expr, s)
+                    };
+                    let is_repeated = o.fill.is_none() && collated.iter().any(is_again);
                     if let Some(locale) = &o.collate {
+                        collated.push((&o.expr, expr.key()));
                         expr = self.collated(expr, locale, o.is_stored)?;
+                    }
+                    if is_repeated {
+                        continue;
                     }
                     // A function of keys before it decides nothing (ClickHouse leaves it out: -0 and 0 stay as they come).
                     let columns = expr.columns();
@@ -125,6 +135,18 @@ impl Binder<'_> {
             }
         }
     }
+}
+
+/// Whether these name different columns of the tables, which may be bound to one expression: `s` and `z` of `(SELECT s, s AS z …)`.
+fn are_two_columns(a: &ast::Expr, b: &ast::Expr, s: &Scope<'_>) -> bool {
+    let column = |e: &ast::Expr| match &e.kind {
+        ast::ExprKind::Identifier(parts) => match parts.as_slice() {
+            [name] if s.aliases.contains_key(&name.value) => None,
+            parts => parts.last().map(|name| name.value.clone()),
+        },
+        _ => None,
+    };
+    column(a).zip(column(b)).is_some_and(|(a, b)| a != b)
 }
 
 /// Sort keys of an expression: a tuple is sorted by its elements.

@@ -405,6 +405,9 @@ impl Parser<'_> {
             }
         }
         c.span = self.span_from(start);
+        if c.data_type.is_none() && c.is_auto_increment() {
+            c.data_type = Some(TypeName { text: "INT".into(), span: c.span });
+        }
         Ok(c)
     }
 

@@ -5,6 +5,12 @@ use crate::settings::Enumeration;
 use std::string::String;
 
 impl Parser<'_> {
+    /// Whether [`Parser::string`] takes the token `ahead` places from here.
+    pub(super) fn string_at(&mut self, ahead: usize) -> bool {
+        use TokenKind::{BinString, HereDoc, HexString};
+        matches!(self.peek_at(ahead).kind, TokenKind::String | HereDoc | HexString | BinString)
+    }
+
     /// A string literal or a heredoc.
     pub(super) fn string(&mut self) -> Parsed<Vec<u8>> {
         let t = self.peek();

@@ -18,7 +18,7 @@ impl Parser<'_> {
         match word.as_str() {
             "NOT" => self.not_operand().map(Some),
             "NULL" | "TRUE" | "FALSE" | "INF" | "INFINITY" | "NAN" => self.word_literal(),
-            "DATE" | "TIMESTAMP" if self.peek_at(1).kind == TokenKind::String => self.date_literal().map(Some),
+            "DATE" | "TIMESTAMP" if self.string_at(1) => self.date_literal().map(Some),
             "CASE" => self.attempt(|p| p.case()),
             "INTERVAL" if !self.word_at(1, "AS") => self.attempt(|p| p.interval()),
             _ if !call => Ok(None),
@@ -211,6 +211,9 @@ impl Parser<'_> {
         self.advance();
         self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
         let mut e = self.bare_expr()?;
+        if self.at_alias() {
+            self.set_alias(&mut e)?;
+        }
         if self.kw("AS") {
             // `x AS alias, 'T'` and `x AS alias AS T`, else `x AS T`.
             let is_alias = matches!(self.peek().kind, TokenKind::BareWord | TokenKind::QuotedIdent)
@@ -224,7 +227,10 @@ impl Parser<'_> {
             }
         }
         self.expect(TokenKind::Comma, "Comma")?;
-        let data_type = self.enclosed_expr()?;
+        let mut data_type = self.enclosed_expr()?;
+        if data_type.alias.is_none() && self.at_alias() {
+            self.set_alias(&mut data_type)?;
+        }
         self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
         let span = self.span_from(start);
         self.op("CAST", vec![e, data_type], span)

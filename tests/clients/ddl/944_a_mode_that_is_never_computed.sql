@@ -1,0 +1,7 @@
+-- Only what is computed needs a constant for its mode or zone.
+CREATE TABLE t (d Date, mode UInt8, s String) ENGINE = Memory;
+INSERT INTO t VALUES ('2024-01-06', 0, 'a');
+SELECT toTypeName(toStartOfWeek(d, mode) + 1) AS a, if(0, toDayOfWeek(d, mode), -1) AS b, CASE WHEN 1 THEN s ELSE toString(throwIf(1, s)) END AS c FROM t;
+SELECT s FROM t WHERE 1 OR toDayOfWeek(d, mode) = 1;
+SELECT if(mode = 9, toDayOfWeek(d, mode), 1) FROM t;
+SELECT toTypeName(toDayOfWeek(d, mode) AS a), a FROM t;

@@ -1,0 +1,31 @@
+-- Without a name the format is the first in which the data shows columns.
+SELECT * FROM format('{"a":1,"b":"x"}\n{"a":2}');
+SELECT * FROM format('{"u":"a?b=c"}\n');
+SELECT * FROM format('[{"a":1},{"a":2}]');
+SELECT * FROM format('{"a":[1,2],"b":["x","y"]}\n{"a":[3.5],"b":["z"]}');
+SELECT * FROM format('{"a":[],"b":[1]}');
+SELECT * FROM format('{"a":{"x":1},"b":{"x":2}}');
+SELECT * FROM format('[[1,2],[3,4]]');
+SELECT * FROM format('{"meta":[{"name":"a","type":"Int8"}],"data":[[1]],"rows":1}');
+SELECT * FROM format('(1,''a''),(2,''b'')');
+SELECT * FROM format('a=1\tb=x\n');
+SELECT * FROM format('a=1\tb=x');
+-- Of CSV and TabSeparated it is the one with more columns, or else CSV.
+SELECT * FROM format(auto, 'a,b\n3,4');
+SELECT * FROM format('1,2\t3\t4');
+SELECT * FROM format('1,2\t3');
+SELECT * FROM format('"имя","b"\n"x",1\n');
+SELECT * FROM format('');
+SELECT * FROM format(auto, 'a Int8', '1');
+SELECT * FROM format('=1\n');
+SELECT * FROM format('k\tv\n1\t[1,2,3]\n2\t[3,4,5]\n');
+SELECT * FROM format('(1,2)\t3\t4\n');
+-- code: 715
+SELECT * FROM format('a\t1\nc,d\t2\n');
+-- Numbers, Bools and texts are not in one column of Values.
+SELECT * FROM format(Values, '(1),(''a'')');
+SELECT * FROM format(Values, '([true]),([1])');
+SELECT * FROM format(Values, '(1,''2020-01-01''),(2.5,''a''),(NULL,NULL)');
+-- All documents of JSON by columns tell the types, and a column needs a value.
+SELECT * FROM format(JSONCompactColumns, '[[1]] [[2.5]]');
+SELECT * FROM format(JSONColumns, '{"a":[]}');
