@@ -45,6 +45,8 @@ pub struct SourceExec {
     is_estimated: bool,
     properties: Arc<PlanProperties>,
     scan: Option<Scanned>,
+    /// Places of the columns by which ClickHouse leaves parts and granules of the table unread.
+    pub(super) keys: Vec<usize>,
 }
 
 /// What a source over a table reads, where it may be read in any order.
@@ -86,7 +88,8 @@ impl SourceExec {
         // Their rows come over a channel, where tokio sees to it that others have their turn.
         .with_scheduling_type(SchedulingType::Cooperative);
         let partitions = Mutex::new(pulls.into_iter().map(Some).collect());
-        SourceExec { label, schema, partitions, rows, is_estimated: true, properties: Arc::new(properties), scan: None }
+        let properties = Arc::new(properties);
+        SourceExec { label, schema, partitions, rows, is_estimated: true, properties, scan: None, keys: Vec::new() }
     }
 
     /// The rows that ClickHouse expects of it.
@@ -116,7 +119,8 @@ impl SourceExec {
             }
         }
         let pulls = shares.into_iter().map(chained).collect();
-        Ok(Some(SourceExec::new(self.label.clone(), Arc::clone(&self.schema), pulls, self.rows, false)))
+        let source = SourceExec::new(self.label.clone(), Arc::clone(&self.schema), pulls, self.rows, false);
+        Ok(Some(SourceExec { keys: self.keys.clone(), ..source }))
     }
 }
 
@@ -207,6 +211,14 @@ impl ScanTable {
 
     fn named(&self, name: &str) -> Option<(ScanColumn, Type)> {
         self.columns.get(self.schema.index_of(name).ok()?).cloned()
+    }
+
+    fn keys_among(&self, projection: &[usize]) -> Vec<usize> {
+        let table = self.snapshot.0.schema();
+        let keys = || table.sort_key.iter().chain(&table.partition_key).chain(&table.event_time);
+        let is_key = |i: usize| self.columns.get(i).is_some_and(|(c, _)| keys().any(|id| *id == c.column));
+        let places = projection.iter().enumerate().filter(|(_, i)| table.engine.is_merge_tree() && is_key(**i));
+        places.map(|(place, _)| place).collect()
     }
 
     /// Refuses what does not use the indexes that settings demand. Counting all rows needs none.
@@ -337,6 +349,7 @@ impl TableProvider for ScanTable {
         }
         let label = describe(&self.label, &request, &plan, &self.snapshot.0);
         let mut source = SourceExec::new(label, whole, pulls, Some(plan.rows), false);
+        source.keys = self.keys_among(projection);
         // Of few rows the order shows which one is taken of several that are equal.
         if !ordered && !numbered.is_wanted() && request.limit.is_none() && is_large && is_as_stored {
             source.scan = Some(Scanned { snapshot: Arc::clone(&self.snapshot.0), request, reading });
