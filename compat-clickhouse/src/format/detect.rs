@@ -1,18 +1,17 @@
 //! The format of data that nobody named, as ClickHouse tells it (checked with chDB 26.9): by its first bytes, or the first format in which
 //! it shows columns.
 //!
-//! Invariant: data that may be JSON, Values or CSV to ClickHouse, but beyond what is inferred here, is refused and not taken for another format.
+//! Invariant: data that may be of one format to ClickHouse, but beyond what is inferred here, is refused and not taken for another.
 
-use super::guess::{InferOptions, What};
+use super::guess::InferOptions;
 use super::header::BYTE_ORDER_MARK;
 use super::infer::of_meta;
-use super::infer_value::literal;
 use super::text_read::{escaped_line, split_fields};
 use super::{FormatOptions, columns_of};
 use olly_types::budget::Reservation;
 use olly_types::error::tried;
 use olly_types::text::Cursor;
-use olly_types::{Code, Error, Result, Type};
+use olly_types::{Code, Error, Result, Type, limits};
 
 /// The name of the format of `data`. `memory` grows by what must be read for that.
 ///
@@ -22,48 +21,69 @@ pub fn detect(data: &[u8], o: &FormatOptions, memory: &mut Reservation) -> Resul
     if let Some(name) = by_marks(data) {
         return Ok(name);
     }
-    // The columns that some data has in a format; none: it is not of that.
-    let mut columns = |name: &str, data: &[u8]| match columns_of(name, data, o, memory) {
-        Err(e) if matches!(e.code, Code::NotImplemented | Code::EmptyListOfColumnsPassed) => Err(e),
-        // Letters beyond ASCII are a large number of rows to Native.
-        Err(e) if e.code == Code::TooManyRows => Ok(Vec::new()),
-        found => tried(found).map(Option::unwrap_or_default),
-    };
     let text = data.strip_prefix(BYTE_ORDER_MARK).unwrap_or(data);
     let mut signs = text.iter().filter(|b| !b.is_ascii_whitespace()).copied();
     let begin = [signs.next(), signs.next(), signs.next()].map(Option::unwrap_or_default);
     let has_objects = matches!(begin, [b'{', b'"', _] | [b'[', b'{', b'"']);
     let has_meta = matches!(of_meta(&mut Cursor::whole(text)), Ok(Some(_)));
-    for (name, may_fit) in [
-        ("Native", true),
-        ("Values", matches!(begin, [b'(', ..])),
-        ("JSONObjectEachRow", has_objects),
-        ("JSONColumns", has_objects),
-        ("JSONCompactColumns", matches!(begin, [b'[', b'[', _])),
-        ("JSONCompact", has_meta),
-        ("JSONEachRow", matches!(begin, [b'{', ..] | [b'[', b'{', _])),
-        ("TSKV", !has_objects && has_only_pairs(text, &o.infer)),
+    let has_pairs = !has_objects && text.contains(&b'=') && has_only_pairs(text, &o.infer);
+    // An array of Bools and numbers tells ClickHouse no type in Values.
+    let of_values = FormatOptions { infer: InferOptions { kinds_apart: true, ..o.infer.clone() }, ..o.clone() };
+    for (name, may_fit, o) in [
+        ("Native", true, o),
+        ("Values", matches!(begin, [b'(', ..]), &of_values),
+        ("JSONObjectEachRow", has_objects, o),
+        ("JSONColumns", has_objects, o),
+        ("JSONCompactColumns", matches!(begin, [b'[', b'[', _]), o),
+        ("JSONCompact", has_meta, o),
+        ("JSONEachRow", matches!(begin, [b'{', ..] | [b'[', b'{', _]), o),
+        ("TSKV", has_pairs, o),
     ] {
-        if may_fit && !columns(name, data)?.is_empty() {
+        if may_fit && !columns(name, data, o, memory)?.is_empty() {
             return Ok(name);
         }
     }
-    if !has_objects && !begins_with_values(text, o) {
+    // Too many columns for a table must not pass for one of CSV.
+    let tabs = text.iter().take_while(|b| **b != b'\n').filter(|b| **b == b'\t').count();
+    if !has_objects && !has_pairs && !may_be_values(text) && (tabs as u64) < limits::COLUMNS {
         // Nearly every text is of both: the one with more columns is meant.
-        let (csv, tsv) = (columns("CSV", data)?.len(), columns("TSV", data)?.len());
-        if tsv > csv.max(1) {
-            // ClickHouse does not count the fields of the first line of CSV that has only texts, and fails at them later.
-            let behind = text.splitn(2, |b| *b == b'\n').nth(1).filter(|_| csv == 0).unwrap_or_default();
-            let rest = columns("CSV", behind)?;
-            if rest.len() < tsv || rest.iter().any(|(_, ty)| *ty.base() != Type::String) {
-                return Ok("TSV");
-            }
-        } else if csv > 0 {
-            return Ok("CSV");
+        let (csv, tsv) = (width("CSV", data, o, memory)?, width("TSV", data, o, memory)?);
+        let (name, best) = if tsv.columns > csv.columns.max(1) { ("TSV", tsv) } else { ("CSV", csv) };
+        if best.is_readable {
+            return Ok(name);
         }
     }
     let text = "The data format cannot be detected by the contents of the files. You can specify the format manually";
     Err(Error::new(Code::CannotDetectFormat, text))
+}
+
+/// The columns that some data has in a format; none: it is not of that.
+fn columns(name: &str, data: &[u8], o: &FormatOptions, memory: &mut Reservation) -> Result<Vec<(String, Type)>> {
+    match columns_of(name, data, o, memory) {
+        Err(e) if matches!(e.code, Code::NotImplemented | Code::EmptyListOfColumnsPassed) => Err(e),
+        // Letters beyond ASCII are a large number of rows to Native.
+        Err(e) if e.code == Code::TooManyRows => Ok(Vec::new()),
+        found => tried(found).map(Option::unwrap_or_default),
+    }
+}
+
+/// What ClickHouse counts of a text as CSV or as TabSeparated.
+struct Width {
+    columns: usize,
+    is_readable: bool,
+}
+
+fn width(name: &str, data: &[u8], o: &FormatOptions, memory: &mut Reservation) -> Result<Width> {
+    let whole = columns(name, data, o, memory)?;
+    if !whole.is_empty() {
+        return Ok(Width { columns: whole.len(), is_readable: true });
+    }
+    // Where all are texts it does not count the fields of the first line, and fails at them later.
+    let mut lines = data.splitn(2, |b| *b == b'\n');
+    let first = columns(name, lines.next().unwrap_or_default(), o, memory)?;
+    let rest = columns(name, lines.next().unwrap_or_default(), o, memory)?;
+    let are_texts = first.iter().chain(&rest).all(|(_, ty)| *ty.base() == Type::String);
+    Ok(Width { columns: if are_texts { rest.len() } else { 0 }, is_readable: false })
 }
 
 /// Binary formats, also those that are not read here: their error names them.
@@ -79,10 +99,11 @@ fn by_marks(data: &[u8]) -> Option<&'static str> {
     }
 }
 
-/// Whether a text begins with a row of Values, and not with a tuple as a field of TabSeparated.
-fn begins_with_values(text: &[u8], o: &FormatOptions) -> bool {
-    let mut c = Cursor::whole(text);
-    literal(&mut c, o, 0).is_some_and(|row| matches!(row.what, What::Tuple(_))) && c.peek() != Some(b'\t')
+/// Whether a text begins with a parenthesis, and not with a field of TabSeparated. ClickHouse takes expressions for Values too.
+fn may_be_values(text: &[u8]) -> bool {
+    let text = text.trim_ascii_start();
+    let line = text.split(|b| *b == b'\n').next().unwrap_or_default();
+    text.starts_with(b"(") && !line.trim_ascii_end().windows(2).any(|pair| pair == b")\t")
 }
 
 /// Whether the rows that tell the columns are whole lines of `name=value`.

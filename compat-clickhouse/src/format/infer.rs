@@ -206,6 +206,9 @@ fn of_objects(c: &mut Cursor<'_>, o: &FormatOptions, seen: &mut Seen) -> Result<
         c.skip_space();
         match c.peek() {
             None => return Ok(()),
+            Some(b'[') if rows > 0 && !o.infer.is_lenient => {
+                return Err(Error::new(Code::IncorrectData, "An array begins behind the first row"));
+            }
             Some(b',' | b'[' | b']' | b';') => c.advance(1),
             Some(_) => {
                 of_object(c, o, seen)?;

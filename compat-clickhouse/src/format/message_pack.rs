@@ -355,7 +355,8 @@ fn read(c: &mut Cursor<'_>, ty: &Type, null_as_default: bool, out: &mut ColumnBu
 pub(super) fn see_row(c: &mut Cursor<'_>, seen: &mut Typed, o: &InferOptions) -> Result<()> {
     let (given, width) = (o.names.len() as u64, o.message_pack_columns);
     if width == 0 {
-        let text = "You must specify setting input_format_msgpack_number_of_columns to extract table schema from MsgPack data";
+        let text =
+            "You must specify setting input_format_msgpack_number_of_columns to extract table schema from MsgPack data";
         return Err(Error::new(Code::IncorrectData, text));
     }
     if given > 0 && given != width {

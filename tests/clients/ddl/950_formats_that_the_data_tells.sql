@@ -29,3 +29,20 @@ SELECT * FROM format(Values, '(1,''2020-01-01''),(2.5,''a''),(NULL,NULL)');
 -- All documents of JSON by columns tell the types, and a column needs a value.
 SELECT * FROM format(JSONCompactColumns, '[[1]] [[2.5]]');
 SELECT * FROM format(JSONColumns, '{"a":[]}');
+-- Rows of JSON are in one array at most.
+SELECT * FROM format(JSONEachRow, '[{"a":1}]\n[{"a":2}]\n');
+-- What ClickHouse takes for another format than the one that would fit here is refused.
+-- ours: cannot be detected
+SELECT * FROM format('[{"a":1}]\n[{"a":2}]\n');
+-- ours: cannot be detected
+SELECT * FROM format('(1+1)\n(-1)');
+-- ours: cannot be detected
+SELECT * FROM format('([1,true])');
+-- code: 715
+SELECT * FROM format('a,b\nx\ty,1\tz\n');
+SELECT * FROM format('1\nx\ty\n');
+SELECT * FROM format('(x)\t1\n');
+-- ours: cannot be detected
+SELECT c1 FROM format(repeat('1\t', 1000) || '1');
+-- ours: cannot be detected
+SELECT k1 FROM format(arrayStringConcat(arrayMap(n -> concat('k', n, '=1\n'), range(1001))));
