@@ -128,7 +128,9 @@ fn value_type(ty: &Type, kind: Kind, name: &str) -> Result<Type> {
     match ty {
         t if t.is_number() && interpolates => Ok(Type::Float64),
         t if t.is_wide_integer() && kind == Kind::Interpolated => Ok(Type::Float64),
-        Type::Wide(w) if kind == Kind::Exact || !w.is_integer() && !matches!(kind, Kind::Inclusive | Kind::Exclusive) => {
+        Type::Wide(w)
+            if kind == Kind::Exact || !w.is_integer() && !matches!(kind, Kind::Inclusive | Kind::Exclusive) =>
+        {
             Ok(ty.clone())
         }
         Type::Date | Type::DateTime(_) if matches!(kind, Kind::Inclusive | Kind::Exclusive) => Ok(Type::Float64),

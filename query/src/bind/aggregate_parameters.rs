@@ -55,7 +55,9 @@ impl Binder<'_> {
         for (declared, to) in all {
             let refused = || Error::unsupported(format!("{name} of {to} with a parameter of {from}"));
             let fitted = match declared.first_parameter {
-                FirstParameter::Filler if from.is_wide() && to.is_string() && !value.is_null() && !f.form.is_stored() => {
+                FirstParameter::Filler
+                    if from.is_wide() && to.is_string() && !value.is_null() && !f.form.is_stored() =>
+                {
                     return Err(refused());
                 }
                 FirstParameter::Filler if !value.is_null() && is_carried_otherwise(from, to) => {

@@ -48,6 +48,14 @@ pub(crate) enum Readers {
     Stay,
 }
 
+/// What is known of the lengths of a Nested's arrays in a row that is written anew.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Lengths {
+    /// They are equal, or the statement fails.
+    Checked,
+    Any,
+}
+
 /// A table with a scope of its own, and the column of its rows' places.
 type WithPlaces<'q> = (Arc<TableSchema>, Plan, Rc<RefCell<Scan>>, Scope<'q>, Col);
 
@@ -181,7 +189,7 @@ impl Binder<'_> {
             values.extend(self.written_with(&schema, def));
         }
         self.keep_nested(&schema, &mut values, &mut scope)?;
-        self.complete_nested(&schema, &scan, &mut values, &mut scope)?;
+        self.complete_nested(&schema, &scan, &mut values, Lengths::Checked, &mut scope)?;
         if !scope.pending.is_empty() {
             return Err(Error::new(Code::UnexpectedExpression, "arrayJoin is not allowed in mutations"));
         }
@@ -292,6 +300,7 @@ impl Binder<'_> {
         schema: &TableSchema,
         scan: &Rc<RefCell<Scan>>,
         values: &mut BTreeMap<ColumnId, Expr>,
+        lengths: Lengths,
         s: &mut Scope<'_>,
     ) -> Result<()> {
         let context = &self.env.context;
@@ -304,14 +313,16 @@ impl Binder<'_> {
             let read = self.source_column(s, 0, place)?;
             let (ty, length) = (read.ty.clone(), call_named("length", vec![first.clone()], context)?);
             let written = self.was_written(scan, schema, def.id)?;
-            let is_even = self.are_as_long(schema, scan, &given, name, &length, s)?;
-            let is_marked = cast(call_named("or", vec![written.clone(), is_even], context)?, &Type::UInt8, context)?;
+            values.extend(self.written_with(schema, def));
+            if let Some(mark) = def.since.filter(|_| lengths == Lengths::Any) {
+                let is_even = self.are_as_long(schema, scan, &given, name, &length, s)?;
+                let is_marked = call_named("or", vec![written.clone(), is_even], context)?;
+                values.insert(mark, cast(is_marked, &Type::UInt8, context)?);
+            }
             let filler = Expr::literal(crate::func::filler(item), context.stored_type(item));
             let blanks = cast(call_named("arrayResize", vec![read.clone(), length, filler], context)?, &ty, context)?;
             let value = call_named("if", vec![written, read, blanks], context)?;
             values.insert(def.id, cast(value, &ty, context)?);
-            values.extend(self.written_with(schema, def));
-            values.extend(def.since.map(|mark| (mark, is_marked)));
         }
         Ok(())
     }
@@ -327,9 +338,11 @@ impl Binder<'_> {
         s: &mut Scope<'_>,
     ) -> Result<Expr> {
         let mut terms = Vec::new();
-        for (place, def) in readable(schema).enumerate().filter(|(_, c)| c.is_stored() && nested_of(c) == Some(nested)) {
+        for (place, def) in readable(schema).enumerate().filter(|(_, c)| c.is_stored() && nested_of(c) == Some(nested))
+        {
             let array = given.get(&def.id).cloned().map_or_else(|| self.source_column(s, 0, place), Ok)?;
-            let mut fits = self.simple_call("equals", vec![self.simple_call("length", vec![array])?, length.clone()])?;
+            let mut fits =
+                self.simple_call("equals", vec![self.simple_call("length", vec![array])?, length.clone()])?;
             if schema.is_young(def) && !given.contains_key(&def.id) {
                 let is_older = self.simple_call("not", vec![self.was_written(scan, schema, def.id)?])?;
                 fits = self.simple_call("or", vec![is_older, fits])?;
@@ -373,7 +386,7 @@ impl Binder<'_> {
             values.insert(def.id, value);
             values.extend(self.written_with(&schema, def));
         }
-        self.complete_nested(&schema, &scan, &mut values, &mut scope)?;
+        self.complete_nested(&schema, &scan, &mut values, Lengths::Any, &mut scope)?;
         let mut exprs = vec![(place.clone(), place.expr())];
         exprs.extend(schema.stored_columns().map(|def| self.rewritten(&scan, def, values.remove(&def.id))));
         let columns = outputs(exprs.iter().map(|(col, _)| col));

@@ -181,7 +181,9 @@ impl Binder<'_> {
             return Ok(None);
         }
         // What has no such part, or no meaning in this clause, leaves the name to the table or the column.
-        s.attempt(|s| self.try_identifier(&[first], s)?.map(part).transpose())
+        let found = s.attempt(|s| self.try_identifier(&[first], s)?.map(part).transpose())?;
+        // An attempt hides that the statement has become too big, and aliases that read such names multiply attempts.
+        self.work.look(self.env).map(|()| found)
     }
 
     pub(super) fn try_identifier<'q>(&self, names: &[&str], s: &mut Scope<'q>) -> Result<Option<Expr>> {

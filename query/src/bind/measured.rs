@@ -155,7 +155,8 @@ fn expiries_of(env: &Arc<QueryEnv>, t: &TableSchema) -> Option<Found> {
     }
     let time = format!("toUInt64(clamp(toInt64({}), 0, {}))", super::expiry::moment(env, t, &time), u32::MAX);
     // The time 0 means never.
-    let query = format!("SELECT minIf({time}, {time} > 0), max({time}), _part FROM {} GROUP BY _part", name_of(t));
+    let (ends, table) = (format!("minIf({time}, {time} > 0), max({time})"), name_of(t));
+    let query = format!("SELECT {ends}, _part FROM {table} GROUP BY _part SETTINGS max_partitions_to_read = -1");
     let part = |mut row: Vec<Value>| match row.pop()? {
         Value::Bytes(part) => Some((format!("{}\0{}\0{}", t.database, t.name, String::from_utf8_lossy(&part)), row)),
         _ => None,

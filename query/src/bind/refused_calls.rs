@@ -93,7 +93,10 @@ pub(super) fn has_one_value(function: &Function, args: &[Expr], s: &Scope<'_>) -
         _ => arg.call("materialize").is_some(),
     };
     match function.constant_in_block.iter().find(|place| args.get(**place).is_some_and(varies)) {
-        Some(place) if !s.is_untaken => has_constants(function.name, args, &[*place]),
+        // Wrong types are refused first.
+        Some(place) if !s.is_untaken && super::call::result_type(function, args).is_ok() => {
+            has_constants(function.name, args, &[*place])
+        }
         _ => Ok(()),
     }
 }

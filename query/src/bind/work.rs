@@ -47,6 +47,12 @@ impl Work {
         if all - self.looked.get() < LOOK {
             return Ok(());
         }
+        self.look(env)
+    }
+
+    /// The errors of [`Work::add`] for the nodes that have been counted.
+    pub fn look(&self, env: &QueryEnv) -> Result<()> {
+        let all = self.nodes.get();
         self.looked.set(all);
         env.cancel.check()?;
         let limit = env.settings.u64_or("max_expanded_ast_elements", 500_000)?;

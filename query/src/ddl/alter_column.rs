@@ -79,20 +79,25 @@ pub(super) fn none_left() -> Error {
     Error::new(Code::BadArguments, "Cannot DROP or CLEAR all columns")
 }
 
-/// Refuses a statement that clears all columns which it does not drop: ClickHouse counts those as gone too.
+/// Refuses a statement that clears all columns which it does not drop: ClickHouse counts those as gone too, as far as no mutation or
+/// command of partitions stands between.
 pub(super) fn spare_one(t: &TableSchema, commands: &[AlterCommand]) -> Result<()> {
     use AlterCommand::{AddColumn, ClearColumn, DropColumn};
-    let (mut gone, mut clears) = (Vec::new(), false);
-    for command in commands {
-        match command {
-            AddColumn { .. } => return Ok(()),
-            ClearColumn { column, .. } | DropColumn { column, .. } => gone.extend(meant(t, &column.value)),
-            _ => {}
+    let clears = |command: &AlterCommand| matches!(command, ClearColumn { .. });
+    for together in commands.split(|command| super::alter::of_rows(command) && !clears(command)) {
+        let mut gone = Vec::new();
+        for command in together {
+            match command {
+                AddColumn { .. } => return Ok(()),
+                ClearColumn { column, .. } | DropColumn { column, .. } => gone.extend(meant(t, &column.value)),
+                _ => {}
+            }
         }
-        clears |= matches!(command, ClearColumn { .. });
+        if together.iter().any(clears) && t.columns.iter().enumerate().all(|(i, c)| c.hidden || gone.contains(&i)) {
+            return Err(none_left());
+        }
     }
-    let is_all = t.columns.iter().enumerate().all(|(i, c)| c.hidden || gone.contains(&i));
-    if clears && is_all { Err(none_left()) } else { Ok(()) }
+    Ok(())
 }
 
 impl<'a> Columns<'a> {

@@ -35,9 +35,8 @@ pub(super) fn is_named(columns: &[ColumnDef], read: &[String], column: &ColumnDe
 
 /// The same, or the whole of its Nested, where no column is called so.
 pub(super) fn is_among(columns: &[ColumnDef], read: &[String], column: &ColumnDef) -> bool {
-    let is_read = |nested: &str| {
-        read.iter().any(|name| name == nested) && columns.iter().all(|c| c.hidden || *c.name != *nested)
-    };
+    let is_read =
+        |nested: &str| read.iter().any(|name| name == nested) && columns.iter().all(|c| c.hidden || *c.name != *nested);
     is_named(columns, read, column) || nested_of(column).is_some_and(is_read)
 }
 

@@ -68,7 +68,8 @@ impl MostPartitions {
         let is_answered = |(e, own): &(Expr, Columns)| {
             e.deterministic() && (partitions.decides(e, own) || indexes.iter().any(|index| index.answers(e, own)))
         };
-        let is_kept = |filter: &&DfExpr| prune::predicates(std::slice::from_ref(*filter), named).iter().any(is_answered);
+        let is_kept =
+            |filter: &&DfExpr| prune::predicates(std::slice::from_ref(*filter), named).iter().any(is_answered);
         let filters: Vec<DfExpr> = filters.iter().filter(is_kept).cloned().collect();
         let conditions = prune::predicates(&filters, named);
         let mut columns: Vec<ScanColumn> = table.partition_key.iter().copied().map(whole).collect();

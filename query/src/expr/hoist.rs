@@ -88,7 +88,8 @@ impl Draws<'_> {
     /// The expression with columns for its random calls. `lambdas`: how many stand between the body and it. `guarded`: a condition
     /// keeps it from some elements.
     fn taken_out(&mut self, e: &Expr, lambdas: usize, guarded: bool) -> Result<Expr> {
-        let (certain, inside) = (certain_arguments(e), lambdas + usize::from(matches!(e.kind, ExprKind::Lambda { .. })));
+        let (certain, inside) =
+            (certain_arguments(e), lambdas + usize::from(matches!(e.kind, ExprKind::Lambda { .. })));
         let mut failure = None;
         let e = e.with_children(&mut |i, own| match own.has_random() && failure.is_none() {
             true => self.taken_out(own, inside, guarded || i >= certain).unwrap_or_else(|error| {
@@ -109,7 +110,8 @@ impl Draws<'_> {
         if guarded && draw_may_fail(function, args) {
             return Ok(e);
         }
-        let (place, values) = (self.columns.len(), ahead(&e, lambdas, &Place { columns: &self.columns, ..*self.place })?);
+        let (place, values) =
+            (self.columns.len(), ahead(&e, lambdas, &Place { columns: &self.columns, ..*self.place })?);
         self.columns.push(values);
         self.known.insert(key, place);
         Ok(Expr::column(place, e.ty))

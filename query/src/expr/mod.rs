@@ -18,8 +18,8 @@ pub mod turn;
 
 pub use eval::{eval, eval_call, repeat};
 pub(crate) use eval::{internal, without_nulls};
-pub(crate) use hoist::draw_may_fail;
 pub(crate) use failures::of_ttl;
+pub(crate) use hoist::draw_may_fail;
 pub use keyed::KeyedRows;
 pub use lambda::LambdaFn;
 pub use set::{SharedSet, ValueSet};

@@ -22,3 +22,10 @@ SELECT * FROM t ORDER BY k;
 OPTIMIZE TABLE t FINAL;
 ALTER TABLE t DROP COLUMN n.older;
 SELECT * FROM t ORDER BY k;
+
+-- An UPDATE leaves all arrays of a row as long as each other, or fails.
+CREATE TABLE updated (k UInt8, n Nested(a UInt8)) ENGINE = MergeTree ORDER BY k;
+INSERT INTO updated VALUES (1, [1, 2]), (2, [3]);
+ALTER TABLE updated ADD COLUMN n.c Array(UInt8);
+ALTER TABLE updated UPDATE `n.a` = [8, 9] WHERE k = 1;
+SELECT * FROM updated ORDER BY k;

@@ -9,3 +9,5 @@ SELECT arrayMap(z -> age('day', ts, ts + 50000, z), ['UTC']) FROM t;
 SELECT portRFC('http://a/', port) FROM t;
 SELECT throwIf(0, zone) FROM t;
 SELECT toDayOfWeek(ts, monday) AS a FROM t;
+-- A wrong type is refused as that.
+SELECT toDayOfWeek(ts, zone) FROM t;

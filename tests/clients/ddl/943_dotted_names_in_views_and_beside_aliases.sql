@@ -21,3 +21,11 @@ SELECT Events.Name FROM n ARRAY JOIN arrayFilter(e -> e.n > 1, Events) AS Events
 SELECT arrayReverse(Events) AS Events, Events.Name FROM n;
 SELECT arrayJoin(Events) AS Events FROM n WHERE Events.n = 2;
 SELECT Events AS Events, Events.Name FROM n ARRAY JOIN Events;
+-- Each of these names has an alias bound in vain, which counts.
+-- ours: too big
+SELECT a1.x+a1.x AS a0, a2.x+a2.x AS a1, a3.x+a3.x AS a2, a4.x+a4.x AS a3, a5.x+a5.x AS a4, a6.x+a6.x AS a5, a7.x+a7.x AS a6, a8.x+a8.x AS a7,
+    a9.x+a9.x AS a8, a10.x+a10.x AS a9, a11.x+a11.x AS a10, a12.x+a12.x AS a11, a13.x+a13.x AS a12, a14.x+a14.x AS a13, a15.x+a15.x AS a14, a16.x+a16.x AS
+    a15, a17.x+a17.x AS a16, a18.x+a18.x AS a17, a19.x+a19.x AS a18, a20.x+a20.x AS a19, a21.x+a21.x AS a20, a22.x+a22.x AS a21, a23.x+a23.x AS a22,
+    a24.x+a24.x AS a23 FROM (SELECT 1 AS `a1.x`, 1 AS `a2.x`, 1 AS `a3.x`, 1 AS `a4.x`, 1 AS `a5.x`, 1 AS `a6.x`, 1 AS `a7.x`, 1 AS `a8.x`, 1 AS `a9.x`, 1
+    AS `a10.x`, 1 AS `a11.x`, 1 AS `a12.x`, 1 AS `a13.x`, 1 AS `a14.x`, 1 AS `a15.x`, 1 AS `a16.x`, 1 AS `a17.x`, 1 AS `a18.x`, 1 AS `a19.x`, 1 AS
+    `a20.x`, 1 AS `a21.x`, 1 AS `a22.x`, 1 AS `a23.x`, 1 AS `a24.x`) SETTINGS max_expanded_ast_elements = 2000;

@@ -30,6 +30,10 @@ SELECT sum(v) FROM p;
 CREATE TABLE f (d Date, k UInt32) ENGINE = ReplacingMergeTree PARTITION BY toYYYYMM(d) ORDER BY (k, d) SETTINGS max_partitions_to_read = 1;
 INSERT INTO f VALUES ('2021-01-01', 1), ('2021-02-01', 2);
 SELECT k FROM f FINAL WHERE toYYYYMM(d) = 202101;
+-- What system tables tell of a table is not held to its limit.
+CREATE TABLE aging (d Date, k UInt32) ENGINE = MergeTree PARTITION BY k ORDER BY d TTL d + INTERVAL 1 DAY SETTINGS max_partitions_to_read = 1;
+INSERT INTO aging VALUES ('2100-01-01', 1), ('2100-01-05', 1), ('2100-02-01', 2);
+SELECT partition, delete_ttl_info_min, delete_ttl_info_max FROM system.parts WHERE database = currentDatabase() AND table = 'aging' ORDER BY partition;
 -- Partitions of many batches.
 CREATE TABLE wide (a UInt8, s LowCardinality(String), n UInt32) ENGINE = MergeTree PARTITION BY (a, s) ORDER BY n;
 INSERT INTO wide SELECT intDiv(number, 200), toString(intDiv(number, 100) % 2), number FROM numbers(400);

@@ -340,7 +340,7 @@ impl<'a> Printer<'a> {
     fn member(&self, name: Option<&str>, n: i128, style: Style, out: &mut Vec<u8>) {
         match name {
             Some(name) => self.bytes(name.as_bytes(), style, out),
-            // A number without a name cannot be stored; shown as it is rather than as a wrong name.
+            // A number without a name (0, which `lag` gives beyond its frame) is shown as it is rather than as a wrong name.
             None => word(style, out, |out| write_int(n, out)),
         }
     }

@@ -1,6 +1,6 @@
 //! Operands with a syntax of their own: CASE, CAST, INTERVAL, EXTRACT, TRIM, …; each becomes the call that ClickHouse makes of it.
 
-use super::expr::prec;
+use super::expr::{prec, takes_alias};
 use super::*;
 use olly_types::ty::IntervalUnit;
 use std::string::String;
@@ -211,7 +211,7 @@ impl Parser<'_> {
         self.advance();
         self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
         let mut e = self.bare_expr()?;
-        if self.at_alias() {
+        if takes_alias(&e) && self.at_alias() {
             self.set_alias(&mut e)?;
         }
         if self.kw("AS") {
@@ -228,7 +228,7 @@ impl Parser<'_> {
         }
         self.expect(TokenKind::Comma, "Comma")?;
         let mut data_type = self.enclosed_expr()?;
-        if data_type.alias.is_none() && self.at_alias() {
+        if data_type.alias.is_none() && takes_alias(&data_type) && self.at_alias() {
             self.set_alias(&mut data_type)?;
         }
         self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
