@@ -26,6 +26,8 @@ pub fn detect(data: &[u8], o: &FormatOptions, memory: &mut Reservation) -> Resul
     let begin = [signs.next(), signs.next(), signs.next()].map(Option::unwrap_or_default);
     let has_objects = matches!(begin, [b'{', b'"', _] | [b'[', b'{', b'"']);
     let has_meta = matches!(of_meta(&mut Cursor::whole(text)), Ok(Some(_)));
+    // `rows` or `statistics` behind a result is no column. Taken for columns, rows of mixed types would be refused before that shows.
+    let is_result = has_meta && signs.nth_back(1) != Some(b']');
     let has_pairs = !has_objects && text.contains(&b'=') && has_only_pairs(text, &o.infer);
     // An array of Bools and numbers tells ClickHouse no type in Values.
     let of_values = FormatOptions { infer: InferOptions { kinds_apart: true, ..o.infer.clone() }, ..o.clone() };
@@ -33,7 +35,7 @@ pub fn detect(data: &[u8], o: &FormatOptions, memory: &mut Reservation) -> Resul
         ("Native", true, o),
         ("Values", matches!(begin, [b'(', ..]), &of_values),
         ("JSONObjectEachRow", has_objects, o),
-        ("JSONColumns", has_objects, o),
+        ("JSONColumns", has_objects && !is_result, o),
         ("JSONCompactColumns", matches!(begin, [b'[', b'[', _]), o),
         ("JSONCompact", has_meta, o),
         ("JSONEachRow", matches!(begin, [b'{', ..] | [b'[', b'{', _]), o),

@@ -46,3 +46,7 @@ SELECT * FROM format('(x)\t1\n');
 SELECT c1 FROM format(repeat('1\t', 1000) || '1');
 -- ours: cannot be detected
 SELECT k1 FROM format(arrayStringConcat(arrayMap(n -> concat('k', n, '=1\n'), range(1001))));
+-- A result whose rows have values of several types.
+SELECT * FROM format('{"meta":[{"name":"n","type":"UInt8"},{"name":"s","type":"String"}],"data":[[1,"a"]],"rows":1}');
+SELECT * FROM format('{"meta":[{"name":"n","type":"UInt8"},{"name":"s","type":"String"}],"data":[[1,"a"]],"rows":1,"statistics":{"elapsed":0.1}}\n');
+SELECT * FROM format('{"meta":[{"name":"n","type":"UInt8"},{"name":"t","type":"Tuple(UInt8, String)"}],"data":[{"n":1,"t":[1,"a"]}],"rows":1}');
