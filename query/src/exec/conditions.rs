@@ -6,6 +6,7 @@
 //! batches. Each of our conditions knows its place in the query, by which this rule puts them back in order.
 
 use super::source::SourceExec;
+use super::time_bounds::takes_all_times;
 use crate::expr::{Expr, fails_itself, may_fail};
 use crate::plan::udf::ExprUdf;
 use arrow::datatypes::SchemaRef;
@@ -22,7 +23,6 @@ use datafusion::physical_plan::filter::{FilterExec, FilterExecBuilder};
 use datafusion::physical_plan::joins::utils::JoinFilter;
 use datafusion::physical_plan::joins::{HashJoinExec, NestedLoopJoinExec, NestedLoopJoinExecBuilder};
 use datafusion::physical_plan::repartition::RepartitionExec;
-use olly_types::Type;
 use std::sync::Arc;
 
 /// The rule.
@@ -127,9 +127,7 @@ fn is_made_of(e: &Arc<dyn PhysicalExpr>, such: fn(&Expr) -> bool) -> Result<bool
     Ok(!e.exists(|node| Ok(ours(node).is_some_and(|udf| !such(&udf.expr))))?)
 }
 
-/// Whether no row makes it fail. `toDate` does for texts, but hardly for a time.
+/// Whether no row makes it fail.
 fn is_harmless(e: &Expr) -> bool {
-    let is_day =
-        matches!(e.call("toDate"), Some([time]) if matches!(time.ty.base(), Type::DateTime(..) | Type::DateTime64(..)));
-    (is_day || !fails_itself(e)) && e.children().iter().all(is_harmless)
+    (!fails_itself(e) || takes_all_times(e)) && e.children().iter().all(is_harmless)
 }
