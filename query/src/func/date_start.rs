@@ -207,6 +207,8 @@ fn start_in(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone, clam
             return Err(Error::new(Code::ArgumentOutOfBound, "Value of the interval must be positive"));
         }
         let (seconds, ticks) = instants.utc(row, &mut offsets);
+        // A DateTime64(0) holds times whose start no i64 does. All that are so early are shown as the year 0.
+        let seconds = seconds.max(i64::MIN / 2);
         // Longer ones begin at a quarter of an hour, if the zone's offset is whole ones and does not change in it.
         let mut alike = Some(900);
         let start = match unit {
