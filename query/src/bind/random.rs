@@ -3,12 +3,11 @@
 
 use super::join::{extended, made};
 use super::{Binder, Scope, Source, Target};
-use crate::expr::{Expr, ExprKind, certain_arguments, draw_may_fail};
+use crate::expr::{Expr, ExprKind, certain_arguments, take_out_draws};
 use crate::func::registry;
 use crate::plan::{Col, ColId, Plan};
 use crate::sql::walk::find_call;
 use crate::sql::{ast, expression_of};
-use std::collections::{BTreeMap, HashMap};
 
 /// Random calls in the arguments of each other that are shared: each takes a step of the plan.
 const MOST_NESTED: usize = 4;
@@ -78,24 +77,12 @@ impl Binder<'_> {
         let certain = exprs.len();
         exprs.extend(behind);
         for _ in 0..MOST_NESTED {
-            let mut draws = Draws { late, all: BTreeMap::new() };
-            for (i, e) in exprs.iter().enumerate() {
-                draws.note(e, i >= certain);
-            }
-            let (mut ids, mut made) = (HashMap::new(), Vec::new());
-            for (key, (uses, call)) in draws.all {
-                let Some(call) = call.filter(|_| uses > 1) else { continue };
-                let id = self.fresh();
-                ids.insert(key, id);
-                made.push((Col { id, ty: call.ty.clone() }, call));
-            }
-            if made.is_empty() {
+            let draws = take_out_draws(&mut exprs, certain, late, &mut || self.fresh());
+            if draws.is_empty() {
                 break;
             }
-            for e in &mut exprs {
-                **e = e.rewrite(&mut |x| ids.get(&x.key()).map(|id| Expr::column(*id, x.ty.clone())));
-            }
-            plan = extended(plan, made);
+            let made = draws.into_iter().map(|draw| (Col { id: draw.column, ty: draw.call.ty.clone() }, draw.call));
+            plan = extended(plan, made.collect());
         }
         plan
     }
@@ -118,47 +105,6 @@ pub(super) fn has_random_column(source: &Source) -> bool {
         }
         _ => false,
     })
-}
-
-/// What an expression has of random calls.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Chance {
-    Nothing,
-    /// Such as can only be computed with what is around them: a lambda, or a condition without which they may fail.
-    Enclosed,
-    /// One that can be a column.
-    Free,
-}
-
-/// The smallest random parts of some expressions.
-struct Draws<'a> {
-    late: &'a [ColId],
-    /// By their keys: how many places have one, and the call if one of these lets it be computed for all rows.
-    all: BTreeMap<String, (usize, Option<Expr>)>,
-}
-
-impl Draws<'_> {
-    /// `guarded`: a condition keeps the expression from some rows.
-    fn note(&mut self, e: &Expr, guarded: bool) -> Chance {
-        let (certain, mut inside) = (certain_arguments(e), Chance::Nothing);
-        for (i, own) in e.children().iter().enumerate() {
-            inside = inside.max(self.note(own, guarded || i >= certain));
-        }
-        let ExprKind::Call { function, args } = &e.kind else { return inside };
-        if inside == Chance::Free || inside == Chance::Nothing && !function.is_random() {
-            return inside;
-        }
-        if e.reads_parameters(0) || e.columns().iter().any(|id| self.late.contains(id)) {
-            return Chance::Enclosed;
-        }
-        let (uses, call) = self.all.entry(e.key()).or_default();
-        *uses += 1;
-        if guarded && draw_may_fail(function, args) {
-            return Chance::Enclosed;
-        }
-        call.get_or_insert_with(|| e.clone());
-        Chance::Free
-    }
 }
 
 impl Scope<'_> {

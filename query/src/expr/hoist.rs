@@ -1,11 +1,11 @@
 //! Calls inside of a lambda or a branch that are computed ahead of it, once for each row.
 
+use super::draws::take_out_draws;
 use super::eval::{eval_in, hold};
-use super::short::{Place, certain_arguments, may_fail};
+use super::short::Place;
 use super::{Expr, ExprKind};
-use crate::func::{Column, EvalContext, Function};
+use crate::func::{Column, EvalContext};
 use olly_types::Result;
-use std::collections::HashMap;
 
 /// The expression with further columns in the places of the calls that read no lambda's parameter and are `wanted`, and all its
 /// columns. None where it has no such call. `wanted` is also told whether a call is only asked for an element: `f(a)[i]`.
@@ -64,62 +64,17 @@ fn ahead(e: &Expr, lambdas: usize, place: &Place<'_>) -> Result<Column> {
     hold(&values).map(|()| values)
 }
 
-/// The body of a lambda over the elements at `place`, where equal random calls are one call, as in ClickHouse: CASE, BETWEEN and
-/// aliases repeat what was written once.
+/// The body of a lambda over the elements at `place`, where equal random calls are one call.
 pub(super) fn with_one_draw(body: &Expr, place: &Place<'_>) -> Result<Column> {
-    let mut draws = Draws { place, columns: place.columns.to_vec(), known: HashMap::new() };
-    let rest = draws.taken_out(body, 0, false)?;
-    eval_in(&rest, &draws.columns, place.parameters, place.rows, place.context)
-}
-
-/// More lambdas than can be inside of each other. As calls would stand there, those of different depths can be compared.
-const DEEPEST: usize = 1 << 16;
-
-/// The random calls of a body that have been made.
-struct Draws<'a> {
-    place: &'a Place<'a>,
-    /// Those of `place`, then one for each call.
-    columns: Vec<Column>,
-    /// The places of the calls by their keys.
-    known: HashMap<String, usize>,
-}
-
-impl Draws<'_> {
-    /// The expression with columns for its random calls. `lambdas`: how many stand between the body and it. `guarded`: a condition
-    /// keeps it from some elements.
-    fn taken_out(&mut self, e: &Expr, lambdas: usize, guarded: bool) -> Result<Expr> {
-        let (certain, inside) =
-            (certain_arguments(e), lambdas + usize::from(matches!(e.kind, ExprKind::Lambda { .. })));
-        let mut failure = None;
-        let e = e.with_children(&mut |i, own| match own.has_random() && failure.is_none() {
-            true => self.taken_out(own, inside, guarded || i >= certain).unwrap_or_else(|error| {
-                failure = Some(error);
-                own.clone()
-            }),
-            false => own.clone(),
-        });
-        failure.map_or(Ok(()), Err)?;
-        let ExprKind::Call { function, args } = &e.kind else { return Ok(e) };
-        if !function.is_random() || e.reads_parameters_at(0..lambdas) {
-            return Ok(e);
+    let (mut body, mut columns) = (body.clone(), place.columns.to_vec());
+    loop {
+        let mut places = columns.len()..;
+        let draws = take_out_draws(&mut [&mut body], 1, &[], &mut || places.next().unwrap_or_default());
+        if draws.is_empty() {
+            return eval_in(&body, &columns, place.parameters, place.rows, place.context);
         }
-        let key = e.within(DEEPEST.saturating_sub(lambdas)).key();
-        if let Some(place) = self.known.get(&key) {
-            return Ok(Expr::column(*place, e.ty));
+        for draw in draws {
+            columns.push(ahead(&draw.call, draw.lambdas, &Place { columns: &columns, ..*place })?);
         }
-        if guarded && draw_may_fail(function, args) {
-            return Ok(e);
-        }
-        let (place, values) =
-            (self.columns.len(), ahead(&e, lambdas, &Place { columns: &self.columns, ..*self.place })?);
-        self.columns.push(values);
-        self.known.insert(key, place);
-        Ok(Expr::column(place, e.ty))
     }
-}
-
-/// Whether a random call must not be made for rows that a condition keeps from it: `randomString(n)` fails for some values, while
-/// `rand(n)` does not look at them.
-pub(crate) fn draw_may_fail(function: &Function, args: &[Expr]) -> bool {
-    args.iter().any(|arg| may_fail(arg) || !function.takes_any_value && arg.as_literal().is_none())
 }

@@ -4,6 +4,7 @@
 //! Invariant: every node knows its ClickHouse type; Arrow only carries it.
 
 pub mod copies;
+mod draws;
 mod eval;
 mod failures;
 mod hoist;
@@ -16,10 +17,10 @@ mod set;
 mod short;
 pub mod turn;
 
+pub(crate) use draws::take_out_draws;
 pub use eval::{eval, eval_call, repeat};
 pub(crate) use eval::{internal, without_nulls};
 pub(crate) use failures::of_ttl;
-pub(crate) use hoist::draw_may_fail;
 pub use keyed::KeyedRows;
 pub use lambda::LambdaFn;
 pub use set::{SharedSet, ValueSet};
