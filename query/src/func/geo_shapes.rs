@@ -41,7 +41,7 @@ pub(super) fn kind(ty: &Type) -> Option<Geo> {
         Type::Tuple(e) if matches!(&**e, [(None, Type::Float64), (None, Type::Float64)]) => Some(Geo::Point),
         Type::Array(t) => match kind(t)? {
             Geo::Point => Some(Geo::Ring),
-            Geo::Ring => Some(Geo::Polygon),
+            Geo::Ring | Geo::MultiPoint => Some(Geo::Polygon),
             Geo::LineString => Some(Geo::MultiLineString),
             Geo::Polygon => Some(Geo::MultiPolygon),
             _ => None,

@@ -79,6 +79,14 @@ pub const FUNCTIONS: &[Function] = &[
         read_wkt
     ),
     reads!(
+        "readWKTMultiPoint",
+        &[],
+        MultiPoint,
+        "The MultiPoint of a Well-known text.",
+        "SELECT readWKTMultiPoint('MULTIPOINT ((1 1), (2 2))')",
+        read_wkt
+    ),
+    reads!(
         "readWKTLineString",
         &[],
         LineString,
@@ -124,6 +132,14 @@ pub const FUNCTIONS: &[Function] = &[
         Point,
         "The Point of a Well-known binary.",
         "SELECT readWKBPoint(wkb(readWKTPoint('POINT(1 2)')))",
+        read_wkb
+    ),
+    reads!(
+        "readWKBMultiPoint",
+        &["ST_MPointFromWKB"],
+        MultiPoint,
+        "The MultiPoint of a Well-known binary.",
+        "SELECT readWKBMultiPoint(wkb(readWKTMultiPoint('MULTIPOINT(1 2,3 4)')))",
         read_wkb
     ),
     reads!(
@@ -207,6 +223,7 @@ fn write_wkt(call: &Call<'_>) -> Result<ArrayRef> {
     let close = matches!(geo, Geo::Polygon | Geo::MultiPolygon);
     let (name, _) = wkt_shape(geo);
     let several = geo == Geo::MultiPolygon;
+    let between = if geo == Geo::MultiPoint { "),(" } else { "," };
     build(call.rows, |row, out| {
         out.extend_from_slice(name.as_bytes());
         out.push(b'(');
@@ -220,7 +237,7 @@ fn write_wkt(call: &Call<'_>) -> Result<ArrayRef> {
                 let inner = !matches!(geo, Geo::Point | Geo::LineString);
                 out.extend_from_slice(if k > 0 { b"," } else { b"" });
                 out.extend_from_slice(if inner { b"(" } else { b"" });
-                points(ring, [" ", ","], close, out)?;
+                points(ring, [" ", between], close, out)?;
                 out.extend_from_slice(if inner { b")" } else { b"" });
             }
             out.extend_from_slice(if several { b")" } else { b"" });
@@ -254,14 +271,15 @@ fn write_svg(call: &Call<'_>) -> Result<ArrayRef> {
         };
         for polygon in shapes.polygons(row) {
             match geo {
-                Geo::Point => {
-                    let [x, y] = polygon[0][0];
-                    out.extend_from_slice(b"<circle cx=\"");
-                    number(x, out)?;
-                    out.extend_from_slice(b"\" cy=\"");
-                    number(y, out)?;
-                    out.extend_from_slice(b"\" r=\"5");
-                    end(out, "\"/>");
+                Geo::Point | Geo::MultiPoint => {
+                    for [x, y] in polygon[0] {
+                        out.extend_from_slice(b"<circle cx=\"");
+                        number(*x, out)?;
+                        out.extend_from_slice(b"\" cy=\"");
+                        number(*y, out)?;
+                        out.extend_from_slice(b"\" r=\"5");
+                        end(out, "\"/>");
+                    }
                 }
                 Geo::Ring => {
                     out.extend_from_slice(b"<polygon points=\"");
@@ -294,6 +312,7 @@ fn write_svg(call: &Call<'_>) -> Result<ArrayRef> {
 fn wkt_shape(geo: Geo) -> (&'static str, usize) {
     match geo {
         Geo::Point => ("POINT", 0),
+        Geo::MultiPoint => ("MULTIPOINT", 1),
         Geo::LineString => ("LINESTRING", 1),
         Geo::MultiLineString => ("MULTILINESTRING", 2),
         Geo::Ring => ("POLYGON", 2),
@@ -347,9 +366,12 @@ impl<'a> Words<'a> {
         }
         Some(Value::Tuple(out.map(Value::Float).into()))
     }
-    /// `depth` levels of arrays in brackets, of points.
-    fn shape(&mut self, depth: usize) -> Option<Value> {
+    /// `depth` levels of arrays in brackets, of points. `enclosed`: each of these has brackets too.
+    fn shape(&mut self, depth: usize, enclosed: bool) -> Option<Value> {
         let mut out = Vec::new();
+        if depth == 0 && enclosed {
+            return self.take(b"(").then(|| self.point())?.filter(|_| self.take(b")"));
+        }
         if depth == 0 {
             return self.point();
         }
@@ -361,7 +383,7 @@ impl<'a> Words<'a> {
         }
         while !self.take(b")") {
             let before = self.at;
-            out.push(self.shape(depth - 1)?);
+            out.push(self.shape(depth - 1, enclosed)?);
             // Points may stand behind each other without a comma.
             if !self.take(b",") && depth > 1 && self.peek() != b")" {
                 return None;
@@ -382,12 +404,9 @@ fn read_wkt(text: &[u8], geo: Geo) -> Result<Value> {
     if !words.take(name.as_bytes()) {
         return Err(bad(&format!("Should start with '{name}'")));
     }
-    let shape = if geo == Geo::Point {
-        let inner = words.take(b"(").then(|| words.point()).flatten();
-        inner.filter(|_| words.take(b")"))
-    } else {
-        words.shape(depth)
-    };
+    // The first point of several tells how all are written.
+    let enclosed = geo == Geo::Point || geo == Geo::MultiPoint && words.all.get(2).is_some_and(|word| *word == b"(");
+    let shape = words.shape(depth, enclosed);
     let shape = shape.filter(|_| words.at == words.all.len()).ok_or_else(|| bad("it is malformed"))?;
     match (geo, shape) {
         (Geo::Ring, Value::Array(rings)) if rings.len() > 1 => Err(bad("a ring has no holes")),
@@ -413,6 +432,7 @@ fn wkb_code(geo: Geo) -> (u32, Option<Geo>) {
         Geo::Point => (1, None),
         Geo::LineString => (2, None),
         Geo::Ring | Geo::Polygon => (3, None),
+        Geo::MultiPoint => (4, Some(Geo::Point)),
         Geo::MultiLineString => (5, Some(Geo::LineString)),
         Geo::MultiPolygon => (6, Some(Geo::Polygon)),
     }
@@ -443,6 +463,13 @@ fn write_wkb(call: &Call<'_>) -> Result<ArrayRef> {
             Geo::Point => polygons[0][0][0].iter().for_each(|x| out.extend_from_slice(&x.to_le_bytes())),
             Geo::LineString | Geo::Ring => line(polygons[0][0], out),
             Geo::Polygon => rings(&polygons[0], out),
+            Geo::MultiPoint => {
+                count(polygons[0][0].len(), out);
+                for point in polygons[0][0] {
+                    head(Geo::Point, out);
+                    point.iter().for_each(|x| out.extend_from_slice(&x.to_le_bytes()));
+                }
+            }
             Geo::MultiLineString => {
                 count(polygons[0].len(), out);
                 for part in &polygons[0] {

@@ -73,7 +73,7 @@ pub const FUNCTIONS: &[Function] = &[
 ];
 
 fn measured(call: &Call<'_>, f: impl Fn(&[Point]) -> Result<f64>) -> Result<ArrayRef> {
-    if matches!(kind(&call.types[0]), Some(Geo::Point | Geo::LineString | Geo::MultiLineString)) {
+    if matches!(kind(&call.types[0]), Some(Geo::Point | Geo::MultiPoint | Geo::LineString | Geo::MultiLineString)) {
         return Ok(array(vec![0f64; call.rows]));
     }
     let shapes = Shapes::of(call, 0)?;

@@ -49,3 +49,5 @@ SELECT colorOKLCHToSRGB((0.6, 0.12, 40)), colorOKLCHToSRGB((0.6, 0.12, 40),1.8),
 SELECT colorSRGBToOKLCH((number*20,100,3)), colorOKLCHToSRGB((number/10,0.1,number*30)) FROM numbers(5);
 -- tolerance
 SELECT polygonAreaSpherical([[[(4.346693, 50.858306), (4.367945, 50.852455), (4.366227, 50.840809), (4.344961, 50.833264), (4.338074, 50.848677), (4.346693, 50.858306)]]]) * 1e8, polygonAreaSpherical([(0.,0.),(0.,1.),(1.,1.),(1.,0.)]), polygonPerimeterSpherical([(0.,0.),(0.,90.),(90.,0.)]), areaSpherical(readWKTPolygon('POLYGON((0 0,3 0,3 3,0 0))')), perimeterSpherical([[(0., 0.), (0., 5.), (5., 5.), (5., 0.)]]);
+SELECT readWKTMultiPoint('MULTIPOINT((1 1),(2 2.5))') AS p, toTypeName(p), wkt(p), readWKBMultiPoint(wkb(p));
+SELECT readWKTMultiPoint('MULTIPOINT(1 1, 2 2)') AS p, svg(p), readWKBMultiPoint(wkb(p)), ST_MPointFromWKB(wkb(p));

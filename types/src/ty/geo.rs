@@ -7,6 +7,7 @@ use std::sync::LazyLock;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Geo {
     Point,
+    MultiPoint,
     Ring,
     LineString,
     MultiLineString,
@@ -15,8 +16,15 @@ pub enum Geo {
 }
 
 impl Geo {
-    pub const ALL: [Geo; 6] =
-        [Geo::Point, Geo::Ring, Geo::LineString, Geo::MultiLineString, Geo::Polygon, Geo::MultiPolygon];
+    pub const ALL: [Geo; 7] = [
+        Geo::Point,
+        Geo::MultiPoint,
+        Geo::Ring,
+        Geo::LineString,
+        Geo::MultiLineString,
+        Geo::Polygon,
+        Geo::MultiPolygon,
+    ];
 
     /// The type whose values these are.
     pub fn shape(self) -> &'static Type {
@@ -27,7 +35,7 @@ impl Geo {
         static POLYGONS: LazyLock<Type> = LazyLock::new(|| Type::array(Type::Geo(Geo::Polygon)));
         match self {
             Geo::Point => &POINT,
-            Geo::Ring | Geo::LineString => &POINTS,
+            Geo::MultiPoint | Geo::Ring | Geo::LineString => &POINTS,
             Geo::MultiLineString => &LINES,
             Geo::Polygon => &RINGS,
             Geo::MultiPolygon => &POLYGONS,

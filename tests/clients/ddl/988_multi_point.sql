@@ -1,0 +1,20 @@
+-- The type MultiPoint.
+SELECT [(1,2),(3,4)]::MultiPoint x, svg(x), svg(x,'a'), hex(wkb(x)), flipCoordinates(x) f, toTypeName(f), wkt([]::MultiPoint), svg([]::MultiPoint), readWKBMultiPoint(wkb(x)), ST_MPointFromWKB(wkb(x));
+SELECT readWKTMultiPoint('MULTIPOINT((1 1),(2 2))'), readWKTMultiPoint('MULTIPOINT EMPTY'), readWKTMultiPoint('MULTIPOINT()');
+SELECT readWKTMultiPoint('MULTIPOINT((1 1),2 2)');
+SELECT readWKTMultiPoint('MULTIPOINT(1 1,(2 2))');
+SELECT readWKTMultiPoint('MULTIPOINT((1 1)(2 2))');
+SELECT readWKTMultiPoint('MULTIPOINT(1 1 2 2)');
+SELECT readWKTMultiPoint('MULTIPOINT((1 1 2 2))');
+SELECT polygonAreaCartesian([(0,0),(0,1),(1,1),(1,0)]::MultiPoint);
+SELECT polygonPerimeterCartesian([(0,0),(0,1),(1,1),(1,0)]::MultiPoint);
+SELECT areaCartesian([(0,0),(0,1),(1,1),(1,0)]::MultiPoint), perimeterCartesian([(0,0),(0,1),(1,1),(1,0)]::MultiPoint);
+SELECT polygonConvexHullCartesian([(0,0),(0,1),(1,1),(1,0)]::MultiPoint);
+SELECT pointInPolygon((0.5,0.5),[(0,0),(0,1),(1,1),(1,0)]::MultiPoint);
+SELECT wkt([[(0,0),(0,1)]::MultiPoint]);
+CREATE TABLE places (id UInt8, p MultiPoint) ENGINE = MergeTree ORDER BY id;
+INSERT INTO places VALUES (1, [(1, 2), (3.5, 4)]), (2, []), (3, [(0, 0)]);
+SELECT p, toTypeName(p), length(p), toTypeName(p[1]), wkt(p), hex(wkb(p)), wkt(p::Ring), readWKBMultiPoint(wkb(p)) = p FROM places ORDER BY id;
+SHOW CREATE TABLE places;
+SELECT readWKBMultiPoint(wkb(readWKTPoint('POINT(1 2)')));
+SELECT readWKTMultiPoint('POINT(1 2)');
