@@ -71,7 +71,6 @@ fn what_is_missing_is_refused_by_name() {
         ("CREATE TABLE x (a UInt32) ENGINE = GraphiteMergeTree ORDER BY a", "GraphiteMergeTree"),
         ("CREATE TABLE x (a JSON) ENGINE = MergeTree ORDER BY tuple()", "JSON"),
         ("CREATE MATERIALIZED VIEW mv REFRESH EVERY 1 DAY TO t AS SELECT * FROM t", "REFRESH"),
-        ("CREATE MATERIALIZED VIEW mv TO t AS SELECT 1 AS a", "follows no table"),
     ] {
         let error = db.rows(sql).expect_err(sql);
         assert!(error.code as i32 == 48 && error.message.contains(name), "{sql}: {error}");

@@ -249,6 +249,7 @@ codes! {
     UnknownVolume = 548 "UNKNOWN_VOLUME",
     IllegalStatistics = 708 "ILLEGAL_STATISTICS",
     ReplicaAlreadyExists = 253 "REPLICA_ALREADY_EXISTS",
+    TooManyRetriesToFetchParts = 255 "TOO_MANY_RETRIES_TO_FETCH_PARTS",
     CannotAssignOptimize = 388 "CANNOT_ASSIGN_OPTIMIZE",
     MetadataMismatch = 342 "METADATA_MISMATCH",
     CannotGetCreateTableQuery = 390 "CANNOT_GET_CREATE_TABLE_QUERY",

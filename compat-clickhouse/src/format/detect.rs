@@ -8,18 +8,19 @@ use super::header::BYTE_ORDER_MARK;
 use super::infer::of_meta;
 use super::text_read::{escaped_line, split_fields};
 use super::{FormatOptions, columns_of};
+use olly_query::engine::Detected;
 use olly_types::budget::Reservation;
 use olly_types::error::tried;
 use olly_types::text::Cursor;
 use olly_types::{Code, Error, Result, Type, limits};
 
-/// The name of the format of `data`. `memory` grows by what must be read for that.
+/// The format of `data`. `memory` grows by what must be read for that.
 ///
 /// # Errors
 /// 715 where none fits.
-pub fn detect(data: &[u8], o: &FormatOptions, memory: &mut Reservation) -> Result<&'static str> {
-    if let Some(name) = by_marks(data) {
-        return Ok(name);
+pub fn detect(data: &[u8], o: &FormatOptions, memory: &mut Reservation) -> Result<Detected> {
+    if let Some(format) = by_marks(data) {
+        return Ok(Detected { format, columns: None });
     }
     let text = data.strip_prefix(BYTE_ORDER_MARK).unwrap_or(data);
     let mut signs = text.iter().filter(|b| !b.is_ascii_whitespace()).copied();
@@ -31,7 +32,7 @@ pub fn detect(data: &[u8], o: &FormatOptions, memory: &mut Reservation) -> Resul
     let has_pairs = !has_objects && text.contains(&b'=') && has_only_pairs(text, &o.infer);
     // An array of Bools and numbers tells ClickHouse no type in Values.
     let of_values = FormatOptions { infer: InferOptions { kinds_apart: true, ..o.infer.clone() }, ..o.clone() };
-    for (name, may_fit, o) in [
+    for (format, may_fit, o) in [
         ("Native", true, o),
         ("Values", matches!(begin, [b'(', ..]), &of_values),
         ("JSONObjectEachRow", has_objects, o),
@@ -41,8 +42,8 @@ pub fn detect(data: &[u8], o: &FormatOptions, memory: &mut Reservation) -> Resul
         ("JSONEachRow", matches!(begin, [b'{', ..] | [b'[', b'{', _]), o),
         ("TSKV", has_pairs, o),
     ] {
-        if may_fit && !columns(name, data, o, memory)?.is_empty() {
-            return Ok(name);
+        if may_fit && let columns @ Some(_) = columns(format, data, o, memory)? {
+            return Ok(Detected { format, columns });
         }
     }
     // Too many columns for a table must not pass for one of CSV.
@@ -50,42 +51,44 @@ pub fn detect(data: &[u8], o: &FormatOptions, memory: &mut Reservation) -> Resul
     if !has_objects && !has_pairs && !may_be_values(text) && (tabs as u64) < limits::COLUMNS {
         // Nearly every text is of both: the one with more columns is meant.
         let (csv, tsv) = (width("CSV", data, o, memory)?, width("TSV", data, o, memory)?);
-        let (name, best) = if tsv.columns > csv.columns.max(1) { ("TSV", tsv) } else { ("CSV", csv) };
-        if best.is_readable {
-            return Ok(name);
+        let (format, best) = if tsv.fields > csv.fields.max(1) { ("TSV", tsv) } else { ("CSV", csv) };
+        if best.columns.is_some() {
+            return Ok(Detected { format, columns: best.columns });
         }
     }
     let text = "The data format cannot be detected by the contents of the files. You can specify the format manually";
     Err(Error::new(Code::CannotDetectFormat, text))
 }
 
-/// The columns that some data has in a format; none: it is not of that.
-fn columns(name: &str, data: &[u8], o: &FormatOptions, memory: &mut Reservation) -> Result<Vec<(String, Type)>> {
+type Columns = Vec<(String, Type)>;
+
+/// The columns that some data has in a format; None: it is not of that.
+fn columns(name: &str, data: &[u8], o: &FormatOptions, memory: &mut Reservation) -> Result<Option<Columns>> {
     match columns_of(name, data, o, memory) {
         Err(e) if matches!(e.code, Code::NotImplemented | Code::EmptyListOfColumnsPassed) => Err(e),
         // Letters beyond ASCII are a large number of rows to Native.
-        Err(e) if e.code == Code::TooManyRows => Ok(Vec::new()),
-        found => tried(found).map(Option::unwrap_or_default),
+        Err(e) if e.code == Code::TooManyRows => Ok(None),
+        found => Ok(tried(found)?.filter(|columns| !columns.is_empty())),
     }
 }
 
 /// What ClickHouse counts of a text as CSV or as TabSeparated.
 struct Width {
-    columns: usize,
-    is_readable: bool,
+    fields: usize,
+    /// None where the text cannot be read so.
+    columns: Option<Columns>,
 }
 
 fn width(name: &str, data: &[u8], o: &FormatOptions, memory: &mut Reservation) -> Result<Width> {
-    let whole = columns(name, data, o, memory)?;
-    if !whole.is_empty() {
-        return Ok(Width { columns: whole.len(), is_readable: true });
+    if let Some(whole) = columns(name, data, o, memory)? {
+        return Ok(Width { fields: whole.len(), columns: Some(whole) });
     }
     // Where all are texts it does not count the fields of the first line, and fails at them later.
     let mut lines = data.splitn(2, |b| *b == b'\n');
-    let first = columns(name, lines.next().unwrap_or_default(), o, memory)?;
-    let rest = columns(name, lines.next().unwrap_or_default(), o, memory)?;
+    let first = columns(name, lines.next().unwrap_or_default(), o, memory)?.unwrap_or_default();
+    let rest = columns(name, lines.next().unwrap_or_default(), o, memory)?.unwrap_or_default();
     let are_texts = first.iter().chain(&rest).all(|(_, ty)| *ty.base() == Type::String);
-    Ok(Width { columns: if are_texts { rest.len() } else { 0 }, is_readable: false })
+    Ok(Width { fields: if are_texts { rest.len() } else { 0 }, columns: None })
 }
 
 /// Binary formats, also those that are not read here: their error names them.

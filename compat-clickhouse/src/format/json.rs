@@ -473,8 +473,8 @@ impl Json {
             out.extend_from_slice(b"\n\t}");
         }
         out.extend_from_slice(format!(",\n\n\t\"rows\": {rows}").as_bytes());
-        if let Some(n) = s.rows_before_limit {
-            out.extend_from_slice(format!(",\n\n\t\"rows_before_limit_at_least\": {n}").as_bytes());
+        for (name, n) in s.rows_before() {
+            out.extend_from_slice(format!(",\n\n\t\"{name}\": {n}").as_bytes());
         }
         if self.options.write_statistics {
             out.extend_from_slice(b",\n\n\t\"statistics\":\n\t{\n\t\t\"elapsed\": ");

@@ -73,8 +73,8 @@ impl Writer for JsonProgress {
             told.push(format!("\"elapsed_ns\":\"{}\"", s.elapsed_ns));
             out.extend_from_slice(format!("{{\"progress\":{{{}}}}}\n", told.join(",")).as_bytes());
         }
-        if let Some(n) = s.rows_before_limit {
-            out.extend_from_slice(format!("{{\"rows_before_limit_at_least\":{n}}}\n").as_bytes());
+        for (name, n) in s.rows_before() {
+            out.extend_from_slice(format!("{{\"{name}\":{n}}}\n").as_bytes());
         }
         Ok(())
     }

@@ -99,7 +99,8 @@ impl Template {
         for part in &result.0 {
             let plain = match part.name.as_str() {
                 "data" | "totals" | "min" | "max" => true,
-                "rows" | "rows_before_limit" | "time" | "rows_read" | "bytes_read" => false,
+                "rows" | "time" | "rows_read" | "bytes_read" => false,
+                "rows_before_limit" | "rows_before_aggregation" => false,
                 name => return Err(Error::new(Code::SyntaxError, format!("Unknown output part {name}"))),
             };
             if plain != (part.rule == Rule::None) {
@@ -150,6 +151,8 @@ impl Writer for Template {
                 self.write(&printers(block, &self.options)?, row, out);
                 Ok::<_, Error>(())
             };
+            let missing = || invalid(&format!("Cannot print {} for this request", part.name));
+            let counted = |rows: Option<u64>| rows.map(Value::UInt).ok_or_else(missing);
             let number = match part.name.as_str() {
                 "totals" => {
                     one(&s.totals, 0, out)?;
@@ -160,10 +163,8 @@ impl Writer for Template {
                     continue;
                 }
                 "rows" => Value::UInt(self.rows),
-                "rows_before_limit" => {
-                    let missing = || invalid("Cannot print rows_before_limit for this request");
-                    Value::UInt(s.rows_before_limit.ok_or_else(missing)?)
-                }
+                "rows_before_limit" => counted(s.rows_before_limit)?,
+                "rows_before_aggregation" => counted(s.rows_before_aggregation)?,
                 "rows_read" => Value::UInt(s.read_rows),
                 "bytes_read" => Value::UInt(s.read_bytes),
                 _ => Value::Float(s.elapsed_ns as f64 / 1e9),

@@ -14,6 +14,7 @@ use olly_types::{Result, Type};
 #[derive(Clone, Debug, Default)]
 pub struct Summary {
     pub rows_before_limit: Option<u64>,
+    pub rows_before_aggregation: Option<u64>,
     pub totals: Option<Block>,
     /// Two rows: minimum and maximum.
     pub extremes: Option<Block>,
@@ -22,6 +23,14 @@ pub struct Summary {
     pub read_bytes: u64,
     /// Rows that were to be read, as far as that was known.
     pub total_rows: u64,
+}
+
+impl Summary {
+    /// The counts of rows on their way that there are, with their names in JSON and XML.
+    pub(super) fn rows_before(&self) -> impl Iterator<Item = (&'static str, u64)> {
+        let limit = self.rows_before_limit.map(|n| ("rows_before_limit_at_least", n));
+        limit.into_iter().chain(self.rows_before_aggregation.map(|n| ("rows_before_aggregation", n)))
+    }
 }
 
 /// Writes one result.

@@ -166,8 +166,8 @@ impl Writer for Xml {
             line(indent, &[format!("<{name}>{n}</{name}>").as_bytes()], out);
         };
         count("rows", self.rows, 1, out);
-        if let Some(n) = s.rows_before_limit {
-            count("rows_before_limit_at_least", n, 1, out);
+        for (name, n) in s.rows_before() {
+            count(name, n, 1, out);
         }
         if self.options.write_statistics {
             let mut elapsed = Vec::new();

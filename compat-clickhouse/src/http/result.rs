@@ -245,6 +245,7 @@ impl Pump {
         let c = Arc::clone(&self.rows.counters);
         Summary {
             rows_before_limit: self.rows.rows_before_limit(),
+            rows_before_aggregation: self.rows.rows_before_aggregation(),
             elapsed_ns: self.query.elapsed(),
             read_rows: c.read_rows.load(Relaxed),
             read_bytes: c.read_bytes.load(Relaxed),

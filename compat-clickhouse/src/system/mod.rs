@@ -23,7 +23,7 @@ pub use node::{Figure, Figures, ServerSetting};
 use crate::block::Block;
 use crate::format::{self, FormatOptions};
 use crate::input::{Held, Slice};
-use olly_query::engine::{Data, FileFormat, Given, RowsEncoder, SystemContext, SystemTables};
+use olly_query::engine::{Data, Detected, FileFormat, Given, RowsEncoder, SystemContext, SystemTables};
 use olly_types::budget::Reservation;
 use olly_types::part_log::PartLog;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -139,12 +139,12 @@ impl SystemTables for Tables {
         columns
     }
 
-    fn detect(&self, data: &[u8], cx: &SystemContext<'_>) -> Result<&'static str> {
+    fn detect(&self, data: &[u8], cx: &SystemContext<'_>) -> Result<Detected> {
         let mut options = format_options(cx)?;
         options.infer.cancel = cx.cancel.clone();
-        let name = format::detect(data, &options, &mut cx.engine.budget.empty());
+        let found = format::detect(data, &options, &mut cx.engine.budget.empty());
         cx.cancel.check()?;
-        name
+        found
     }
 
     fn unpack(&self, compression: &str, data: &[u8], memory: &mut Reservation) -> Result<Vec<u8>> {

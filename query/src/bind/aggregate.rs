@@ -8,6 +8,7 @@ use crate::engine::Used;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::AggCall;
 use crate::sql::ast;
+use olly_types::error::tried;
 use olly_types::ty::StateOf;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -39,7 +40,7 @@ impl<'a> Binder<'a> {
             return Err(Error::new(Code::IllegalAggregation, text));
         }
         let parameters = self.parameter_values(f, &name, &parameters, &args)?;
-        self.aggregate_of(&name, parameters, args, s)
+        self.aggregate_of(&or_null_first(f, name, &parameters, &args)?, parameters, args, s)
     }
 
     /// The name of a call's aggregate; `count(DISTINCT …)` is what the settings say.
@@ -71,8 +72,7 @@ impl<'a> Binder<'a> {
         let null = settings.bool_or("aggregate_functions_null_for_empty", false)?;
         let name = if null { crate::agg::combinator::null_for_empty(name, f.form.is_stored())? } else { name };
         self.env.counters.used.note(Used::Aggregate, &name);
-        // In stored texts -MergeOrNull takes states without -OrNull too.
-        Ok(merging_or_null(&name).filter(|_| !f.form.is_stored()).unwrap_or(name))
+        Ok(name)
     }
 
     pub(super) fn aggregate_arguments<'q>(&self, f: &ast::FunctionCall, s: &mut Scope<'q>) -> Result<Vec<Expr>> {
@@ -119,7 +119,8 @@ impl<'a> Binder<'a> {
         let (id, ty) = match s.aggs.iter().find(|(_, k, _)| *k == key) {
             Some((id, _, call)) => (*id, call.resolved.result.clone()),
             None => {
-                let resolved = Arc::new(resolve_call(name, parameters, &types)?);
+                let resolved = resolve_call(name, parameters, &types)?;
+                let resolved = Arc::new(if s.is_earlier { resolved } else { resolved.or_nothing()? });
                 let (id, ty) = (self.fresh(), resolved.result.clone());
                 s.aggs.push((id, key, AggCall { resolved, args }));
                 (id, ty)
@@ -192,6 +193,19 @@ impl<'a> Binder<'a> {
         let value = super::coerce(value.clone(), &value.ty.in_session_zone(), &self.env.context)?;
         super::call::typed_call("__plainText", vec![value], ty, &self.env.context)
     }
+}
+
+/// The name of a call with -OrNullMerge for -MergeOrNull, which so takes states of -OrNull alone. In stored texts it takes others too.
+pub(super) fn or_null_first(
+    f: &ast::FunctionCall,
+    name: String,
+    parameters: &[Value],
+    args: &[Expr],
+) -> Result<String> {
+    let Some(turned) = merging_or_null(&name) else { return Ok(name) };
+    let types: Vec<Type> = args.iter().map(|a| a.ty.clone()).collect();
+    let stays = f.form.is_stored() && tried(resolve(&turned, parameters.to_vec(), &types))?.is_none();
+    Ok(if stays { name } else { turned })
 }
 
 /// The type of a result whose states are of `texts`, or of what suffixes take out of these, with `given` in their place.

@@ -204,8 +204,8 @@ impl Binder<'_> {
             Plan::Project { input, exprs } => Plan::Project { input: below(input)?, exprs },
             Plan::Extend { input, exprs } => Plan::Extend { input: below(input)?, exprs },
             Plan::Limit { input, skip, fetch } => Plan::Limit { input: below(input)?, skip, fetch },
-            Plan::Aggregate { input, keys, aggs, sets, states, most } => {
-                Plan::Aggregate { input: below(input)?, keys, aggs, sets, states, most }
+            Plan::Aggregate { input, keys, aggs, sets, states, written } => {
+                Plan::Aggregate { input: below(input)?, keys, aggs, sets, states, written }
             }
             plan => plan,
         })
@@ -380,7 +380,7 @@ impl Binder<'_> {
                 }
                 (Plan::Project { input: input.into(), exprs }, lifted)
             }
-            Plan::Aggregate { input, mut keys, aggs, sets: None, states, most } if states.is_empty() => {
+            Plan::Aggregate { input, mut keys, aggs, sets: None, states, written } if states.is_empty() => {
                 let (input, lifted) = self.lift(*input, around, exists)?;
                 if keys.iter().any(|(_, e)| free(e)) || aggs.iter().any(|(_, a)| a.args.iter().any(free)) {
                     return Err(refused("that aggregates columns of the query around it"));
@@ -402,7 +402,7 @@ impl Binder<'_> {
                     true => aggs,
                     false => aggs.into_iter().map(|(c, a)| Ok((c, by_rows(&a)?))).collect::<Result<_>>()?,
                 };
-                (Plan::Aggregate { input: input.into(), keys, aggs, sets: None, states, most }, out)
+                (Plan::Aggregate { input: input.into(), keys, aggs, sets: None, states, written }, out)
             }
             Plan::Sort { input, keys, fetch: None } if !keys.iter().any(|k| free(&k.expr)) => {
                 let (input, lifted) = self.lift(*input, around, exists)?;

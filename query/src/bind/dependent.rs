@@ -180,7 +180,7 @@ impl Binder<'_> {
                 let calls = calls.into_iter().map(|(c, call, frame)| (c, put_args(call, &known), frame)).collect();
                 (Plan::Window { input: input.into(), partition, order: put_keys(order, &known), calls }, known)
             }
-            Plan::Aggregate { input, keys, aggs, sets: None, states, most } if states.is_empty() => {
+            Plan::Aggregate { input, keys, aggs, sets: None, states, written } if states.is_empty() => {
                 if d.exists && keys.is_empty() {
                     return Err(refused("of EXISTS that aggregates: it always has a row"));
                 }
@@ -198,7 +198,7 @@ impl Binder<'_> {
                     keys.push((own.clone(), c.expr()));
                     above.insert(named, own);
                 }
-                (Plan::Aggregate { input: input.into(), keys, aggs, sets: None, states, most }, above)
+                (Plan::Aggregate { input: input.into(), keys, aggs, sets: None, states, written }, above)
             }
             Plan::Join { left, right, kind, mut by, nulls } => {
                 let inner = matches!(kind, Join::Inner | Join::Cross);

@@ -5,7 +5,7 @@
 
 use super::dictionary::{Dictionary, bad, is_direct, is_of_networks, null_apart};
 use super::{Binder, Scope, call_named, cast};
-use crate::ddl::dictionary::{layout_of, lifetime, open_end};
+use crate::ddl::dictionary::{layout_of, lifetime, open_end, read_default};
 use crate::engine::dictionaries::{Lifetime, Loaded};
 use crate::engine::{Session, Used};
 use crate::expr::networks::Network;
@@ -15,8 +15,8 @@ use crate::plan::cut::{Count, Cut};
 use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
 use arrow::array::{ArrayRef, AsArray, UInt32Array, new_empty_array};
+use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, TableSchema};
-use olly_types::text::{DateTimeInput, TextOptions, parse_value};
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashSet;
@@ -124,22 +124,12 @@ impl Binder<'_> {
         Ok(rows)
     }
 
-    /// The DEFAULT of an attribute. ClickHouse reads a literal as a text of the attribute's type, of which an empty one says nothing; what
-    /// that refuses is converted here as by CAST.
+    /// The DEFAULT of an attribute. What an earlier build has let in, and is no text of its type, is converted as by CAST.
     fn attribute_default(&self, column: &ColumnDef, e: &ast::Expr) -> Result<Value> {
-        let (context, ty) = (&self.env.context, &column.ty);
-        let text: Option<&[u8]> = match &e.kind {
-            ast::ExprKind::Literal(ast::Literal::String(text)) => Some(text),
-            ast::ExprKind::Literal(ast::Literal::Null) => Some(b"NULL"),
-            _ => None,
-        };
-        let options = TextOptions { date_time_input: DateTimeInput::Basic, ..TextOptions::clone(&context.formats) };
-        match text {
-            Some(b"") => return Ok(filler(ty)),
-            Some(text) if ty.is_nullable() && text.eq_ignore_ascii_case(b"NULL") => return Ok(Value::Null),
-            Some(text) if let Ok(value) = parse_value(text, ty, &options) => return Ok(value),
-            _ => {}
+        if let Some(value) = tried(read_default(self.env, column, e))? {
+            return Ok(value);
         }
+        let (context, ty) = (&self.env.context, &column.ty);
         let named = |e: Error| Error { message: format!("{} (the DEFAULT of {})", e.message, column.name), ..e };
         let value = cast(self.expr(e, &mut Scope::new(Rc::default()))?, ty, context).map_err(named)?;
         value.as_literal().cloned().ok_or_else(|| bad(format!("The default of {} is no constant", column.name)))

@@ -357,22 +357,11 @@ impl<'a> Binder<'a> {
         e: &Error,
         s: &mut Scope<'_>,
     ) -> Result<Option<Expr>> {
-        let decides = f.name.eq_ignore_ascii_case("or");
-        if !decides && !f.name.eq_ignore_ascii_case("and") {
-            return Ok(None);
-        }
         let unread = e.code == Code::TypeMismatch || e.code.name().starts_with("CANNOT_PARSE");
         if !unread || !matches!(s.forbid, Some(Clause::Where | Clause::Prewhere)) {
             return Ok(None);
         }
-        let is_decisive = |e: &Expr| super::case::truth(e) == Some(decides);
-        for (_, a) in f.args.iter().enumerate().filter(|(i, _)| *i != failed) {
-            if let Some(constant) = s.attempt(|s| Ok(Some(self.expr(a, s)?).filter(is_decisive)))? {
-                let ty = if constant.ty == Type::Bool { Type::Bool } else { Type::UInt8 };
-                return Ok(Some(Expr::literal(Value::UInt(decides.into()), ty)));
-            }
-        }
-        Ok(None)
+        self.decided_by_another(f, failed, s)
     }
 
     pub(super) fn simple_call(&self, name: &str, args: Vec<Expr>) -> Result<Expr> {

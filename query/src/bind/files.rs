@@ -145,7 +145,8 @@ impl Binder<'_> {
             }
             let system = &self.env.shared.system;
             if format.is_none() {
-                format = Some(system.detect(&data, &context)?.to_string());
+                let found = system.detect(&data, &context)?;
+                (format, columns) = (Some(found.format.to_string()), columns.or(found.columns));
             }
             let format = format.as_deref().unwrap_or_default();
             self.env.counters.used.note(Used::Format, format);

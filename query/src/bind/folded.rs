@@ -438,7 +438,7 @@ impl Binder<'_> {
             input
         };
         let mut plan =
-            Plan::Aggregate { input: input.into(), keys: groups, aggs, sets: None, states: Vec::new(), most: None };
+            Plan::Aggregate { input: input.into(), keys: groups, aggs, sets: None, states: Vec::new(), written: None };
         if !others && !left.is_empty() {
             let any = left.into_iter().map(Ok).reduce(|a, b| call_named("or", vec![a?, b?], context));
             if let Some(predicate) = any.transpose()? {

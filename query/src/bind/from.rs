@@ -227,7 +227,9 @@ impl<'a> Binder<'a> {
                 {
                     totals.add(own.id, value);
                 }
-                copies.push((own, Expr::column(id, c.ty.clone())));
+                let value = Expr::column(id, c.ty.clone());
+                self.note_shown(own.id, &value);
+                copies.push((own, value));
             }
         }
         match copies.is_empty() {

@@ -455,6 +455,7 @@ impl Binder<'_> {
         }
         let id = self.fresh();
         nulls.push((Col { id, ty: ty.clone() }, of));
+        self.note_shown(id, &e);
         Ok(Expr::column(id, ty))
     }
 

@@ -72,6 +72,7 @@ mod secrets;
 mod select;
 mod settings;
 mod shards;
+mod shown;
 mod star;
 mod subquery;
 mod summed_maps;
@@ -157,6 +158,8 @@ pub struct Binder<'a> {
     of_arguments: RefCell<HashMap<*const ast::Query, Result<Expr>>>,
     /// Columns of subqueries that hold a large number that is written out, each with the signed type that it may have.
     signed: RefCell<HashMap<ColId, Type>>,
+    /// Columns for which a header has another type than their own (see `shown.rs`).
+    shown: RefCell<HashMap<ColId, Type>>,
     /// Dictionaries as the query has found them first: all its calls see one load, whatever is reloaded meanwhile.
     dictionaries: RefCell<HashMap<olly_types::TableId, Arc<KeyedRows>>>,
     /// What was made of a table to look into (see [`Binder::made_once`]).
@@ -229,6 +232,7 @@ impl<'a> Binder<'a> {
             scalars: RefCell::default(),
             of_arguments: RefCell::default(),
             signed: RefCell::default(),
+            shown: RefCell::default(),
             dictionaries: RefCell::default(),
             lookups: RefCell::default(),
             direct: RefCell::default(),
@@ -294,7 +298,7 @@ impl<'a> Binder<'a> {
     pub fn answer(&self, query: &ast::Query) -> Result<Bound> {
         self.settings.replace(Rc::new(self.env.settings.clone()));
         self.answers.set(true);
-        self.result_filtered(self.query(query, &Rc::default())?)
+        self.as_shown(self.result_filtered(self.query(query, &Rc::default())?)?)
     }
     /// Whether the query that is being bound is that one.
     fn is_answer(&self) -> bool {

@@ -19,7 +19,9 @@ pub(super) fn is_repeatable(plan: &Plan) -> bool {
 /// Whether an operator's rows may depend on the order of those that it reads, or on the moment.
 fn sees_order(plan: &Plan) -> bool {
     match plan {
-        Plan::Aggregate { aggs, most, .. } => most.is_some() || !aggs.iter().all(|(_, call)| is_exact(call)),
+        Plan::Aggregate { aggs, written, .. } => {
+            written.is_some_and(|own| own.most.is_some()) || !aggs.iter().all(|(_, call)| is_exact(call))
+        }
         Plan::Sort { fetch, .. } => fetch.is_some(),
         Plan::Limit { .. } | Plan::Cut { .. } | Plan::LimitBy { .. } | Plan::Window { .. } | Plan::System(_) => true,
         Plan::Join { kind, .. } => matches!(kind, Join::Match { .. }),
@@ -38,7 +40,7 @@ fn is_exact(call: &AggCall) -> bool {
 
 impl Binder<'_> {
     /// The rows of a plan as they are now; None where it cannot be run by itself, or need not.
-    fn made_now(&self, plan: &Plan, columns: &[Col]) -> Result<Option<Arc<Made>>> {
+    pub(super) fn made_now(&self, plan: &Plan, columns: &[Col]) -> Result<Option<Made>> {
         let needs_more = plan.any(|own| matches!(own, Plan::Totals { .. })) || self.reads_around(plan);
         if needs_more || self.is_idle.get() || self.run.is_none() || columns.is_empty() {
             return Ok(None);
@@ -53,7 +55,7 @@ impl Binder<'_> {
             made.batches.extend((batch.num_rows() > 0).then(|| (batch.columns().to_vec(), batch.num_rows())));
             Ok(true)
         })?;
-        Ok(Some(Arc::new(made)))
+        Ok(Some(made))
     }
 
     /// Whether a plan reads columns of a query around the one that is being bound.
@@ -75,7 +77,7 @@ impl Binder<'_> {
         }
         let columns = plan.columns();
         if let Some(rows) = self.made_now(plan, &columns)? {
-            *plan = Plan::Made { columns, rows };
+            *plan = Plan::Made { columns, rows: Arc::new(rows) };
         }
         Ok(())
     }

@@ -43,7 +43,9 @@ impl Binder<'_> {
     /// fails, or has not one row, gives the defaults of its types, as all do in ClickHouse. The plan is not to be run.
     pub(crate) fn described(&self, query: &ast::Query) -> Result<Bound> {
         self.describes.set(true);
-        self.idle(query)
+        let bound = self.idle(query)?;
+        // ClickHouse asks a SELECT for the types of its list, and a UNION for its header.
+        if matches!(query, ast::Query::Set(_)) { self.as_shown(bound) } else { Ok(bound) }
     }
 
     /// The same for a view that is being made: names mean what they will in its stored text.
@@ -220,6 +222,7 @@ impl Binder<'_> {
 
     /// The only row of a query as a constant: a tuple of several columns, NULL where there is none.
     fn only_row(&self, bound: Bound) -> Result<Expr> {
+        let bound = self.as_shown(bound)?;
         let columns = bound.columns.clone();
         // A single value becomes Nullable; several are a tuple of what they are.
         let ty_of = |c: &Output| {

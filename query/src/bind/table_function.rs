@@ -4,6 +4,7 @@ mod converted;
 mod declared;
 mod names;
 mod remote;
+mod repeated;
 
 pub use names::{HERE, KNOWN};
 
@@ -107,6 +108,7 @@ impl Binder<'_> {
                 _ => Err(arguments(f, "the name of a dictionary")),
             },
             "generateRandom" => self.random(f, alias),
+            "loop" => self.repeated(f, alias),
             "merge" => self.merge(f, alias, None),
             "remote" | "cluster" | "clusterAllReplicas" => {
                 let (shards, table) = self.behind_address(f)?;
@@ -191,12 +193,15 @@ impl Binder<'_> {
         let settings = Rc::clone(&self.settings.borrow());
         let context = SystemContext { is_stored: f.form.is_stored(), ..self.env.system_context(&settings) };
         let system = &self.env.shared.system;
-        let name = name.map_or_else(|| system.detect(&data, &context).map(str::to_string), Ok)?;
+        let (name, shown) = match name {
+            Some(name) => (name, None),
+            None => system.detect(&data, &context).map(|found| (found.format.to_string(), found.columns))?,
+        };
         self.env.counters.used.note(Used::Format, &name);
         let (columns, defaults) = self.told_columns(structure.as_deref())?;
         let described = structure.filter(|_| name.eq_ignore_ascii_case("Values") && defaults.is_empty());
         let mut held = self.env.memory.reserve(0)?;
-        let wanted = columns.map_or_else(|| system.describe(&name, &data, &context), Ok)?;
+        let wanted = columns.or(shown).map_or_else(|| system.describe(&name, &data, &context), Ok)?;
         let read = if self.fills(&defaults)? {
             let given = system.given(&name, (&*data, &wanted), &context, &mut held)?;
             crate::insert::with_defaults(self.env, &given, &wanted, &defaults)

@@ -6,8 +6,7 @@ use crate::exec::totals::Totals;
 use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
 use crate::sql::walk::first_select;
-use crate::typing::same_storage;
-use olly_types::{Code, Error, Result, Type};
+use olly_types::{Code, Error, Result};
 use std::rc::Rc;
 
 impl Binder<'_> {
@@ -60,17 +59,8 @@ impl Binder<'_> {
         }
     }
 
-    /// The type of a column that has these parts. ClickHouse does not convert the first one to a common type that it takes for equal, so
-    /// a statement's header has that one's; what a query around computes goes by the common type.
-    fn type_of_column(&self, parts: &[&Output]) -> Result<Type> {
-        let common = self.type_of_all(parts)?;
-        let is_outermost = self.depth.get() == self.unions.get();
-        let first = parts.first().filter(|first| is_outermost && are_equal(&first.ty, &common));
-        Ok(first.map_or(common, |first| first.ty.clone()))
-    }
-
     /// Totals in the types that the queries have together.
-    fn totals_as(&self, totals: Totals, columns: &[Output]) -> Result<Totals> {
+    pub(super) fn totals_as(&self, totals: Totals, columns: &[Output]) -> Result<Totals> {
         let typed = totals.exprs().iter().zip(columns);
         let exprs = typed.map(|(e, c)| super::coerce(e.clone(), &c.ty, &self.env.context)).collect::<Result<_>>()?;
         Ok(totals.with(exprs))
@@ -91,8 +81,9 @@ impl Binder<'_> {
         }
         let (mut outputs, mut sides) = (Vec::with_capacity(n), [Vec::with_capacity(n), Vec::with_capacity(n)]);
         for (l, r) in left.columns.iter().zip(&right.columns) {
-            let ty = self.type_of_column(&[l, r])?;
+            let ty = self.type_of_all(&[l, r])?;
             let output = Output { id: self.fresh(), name: l.name.clone(), ty: ty.clone() };
+            self.note_first(&output, l);
             for ((column, id), side) in [(l, output.id), (r, self.fresh())].into_iter().zip(&mut sides) {
                 let e = super::coerce(column.expr(), &ty, &self.env.context)?;
                 side.push((Col { id, ty: ty.clone() }, e));
@@ -123,7 +114,8 @@ impl Binder<'_> {
                 };
                 all.push(column);
             }
-            let output = Output { id: self.fresh(), name: c.name.clone(), ty: self.type_of_column(&all)? };
+            let output = Output { id: self.fresh(), name: c.name.clone(), ty: self.type_of_all(&all)? };
+            self.note_first(&output, c);
             self.note_all_signed(&output, &all);
             outputs.push(output);
         }
@@ -145,18 +137,6 @@ impl Binder<'_> {
             plan = Plan::Distinct { input: plan.into() };
         }
         Ok(Bound { plan, columns: outputs, totals })
-    }
-}
-
-/// Whether types differ in no more than the names that they have, and the precision of decimals that are stored alike.
-fn are_equal(a: &Type, b: &Type) -> bool {
-    match (a.unnamed(), b.unnamed()) {
-        (Type::Nullable(a), Type::Nullable(b)) | (Type::Array(a), Type::Array(b)) => are_equal(a, b),
-        (Type::Map(key, a), Type::Map(other, b)) => are_equal(key, other) && are_equal(a, b),
-        (Type::Tuple(a), Type::Tuple(b)) => {
-            a.len() == b.len() && a.iter().zip(b.iter()).all(|(a, b)| a.0 == b.0 && are_equal(&a.1, &b.1))
-        }
-        (a, b) => a == b || same_storage(a, b),
     }
 }
 

@@ -96,6 +96,27 @@ impl Binder<'_> {
         bound
     }
 
+    /// The value of an AND or OR that a constant among its operands decides, whatever the one is that has `failed`.
+    pub(super) fn decided_by_another(
+        &self,
+        f: &ast::FunctionCall,
+        failed: usize,
+        s: &mut Scope<'_>,
+    ) -> Result<Option<Expr>> {
+        let decides = f.name.eq_ignore_ascii_case("or");
+        if !decides && !f.name.eq_ignore_ascii_case("and") {
+            return Ok(None);
+        }
+        let is_decisive = |e: &Expr| truth(e) == Some(decides);
+        for (_, a) in f.args.iter().enumerate().filter(|(i, _)| *i != failed) {
+            if let Some(constant) = s.attempt(|s| Ok(Some(self.expr(a, s)?).filter(is_decisive)))? {
+                let ty = if constant.ty == Type::Bool { Type::Bool } else { Type::UInt8 };
+                return Ok(Some(Expr::literal(Value::UInt(decides.into()), ty)));
+            }
+        }
+        Ok(None)
+    }
+
     /// The argument that has `failed` for want of a constant, where the call never computes it and only a block would lack that.
     pub(super) fn never_computed(
         &self,
@@ -106,7 +127,8 @@ impl Binder<'_> {
         s: &mut Scope<'_>,
     ) -> Result<Option<Expr>> {
         let is_idle = function.of_type_alone
-            || is_decided(function.name, before)
+            || function.name == "indexHint"
+            || self.decided_by_another(f, failed, s)?.is_some()
             || self.taken_place(f, failed, before, s)?.is_some();
         f.args.get(failed).filter(|_| is_idle).map_or(Ok(None), |written| self.untaken(written, s))
     }

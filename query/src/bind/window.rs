@@ -87,10 +87,12 @@ impl Binder<'_> {
             args.clear();
         }
         let parameters = self.parameter_values(f, &name, &parameters, &args)?;
+        let name = super::aggregate::or_null_first(f, name, &parameters, &args)?;
         let given = args.first().map(|a| a.ty.clone());
         self.prepared(&name, &mut args)?;
         let given = given.zip(args.first().map(|a| a.ty.clone()));
         let resolved = self.over_window(&name, parameters, &mut args)?;
+        let resolved = if s.is_earlier { resolved } else { resolved.or_nothing()? };
         let frame = frame_of(&resolved, &window)?;
         let mut key = format!("{}{:?}{:?}{frame:?}", first_name(&name), resolved.parameters, resolved.types);
         for e in args.iter().chain(&window.partition) {

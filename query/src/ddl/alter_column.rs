@@ -12,7 +12,7 @@ use crate::exec::QueryEnv;
 use crate::sql::ast::{self, AlterCommand, ColumnPosition};
 use crate::sql::display::format_expr;
 use crate::sql::expression_of;
-use crate::sql::rewrite::{is_within, rename_column};
+use crate::sql::rewrite::{expanded, is_within, rename_column};
 use olly_types::catalog::is_shared_table;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type};
@@ -249,7 +249,10 @@ impl<'a> Columns<'a> {
             let dependent = |t: &TableSchema| {
                 let c = t.declared().find(|own| is_of(c, own))?;
                 let mut others = t.declared().filter(|o| !is_dropped(o));
-                let other = others.find(|o| o.default.as_deref().is_some_and(|d| reads_column(&t.columns, d, c)))?;
+                // In a default an alias hides the column of its name.
+                let names = |text: &str| reads_column(&t.columns, text, c);
+                let needs = |text: &str| names(text) && expanded(text).ok().is_none_or(|e| names(&format_expr(&e)));
+                let other = others.find(|o| o.default.as_deref().is_some_and(needs))?;
                 Some(Arc::clone(&other.name))
             };
             // Also one whose default this statement has changed: older rows may have their values nowhere else.

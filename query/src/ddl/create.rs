@@ -124,9 +124,7 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
     let path = super::replica::place_of(&schema).map(|(path, _)| Subject::ReplicaPath(path));
     let _of_path = path.map(|path| turns::wait(env, path)).transpose()?;
     let turn = seen.turn(env, &schema, |env| definition(env, c, &database))?;
-    if present.is_some() {
-        super::dependents::not_its_own(env, &schema)?;
-    }
+    super::dependents::not_its_own(env, &schema, present.is_some())?;
     let schema = super::replica::joined(env, schema)?;
     let created =
         |schema: TableSchema, if_not_exists| CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists };

@@ -5,13 +5,14 @@ use super::dictionary::definition;
 use crate::bind::{query_of, view_query};
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, TableRows};
+use crate::insert::nested_of;
 use crate::sql::ast::{Expr, ExprKind, FunctionCall, Literal, TableExprKind};
 use crate::sql::expression_of;
 use crate::sql::rewrite::{each_expression, each_table, first_table, is_membership};
 use crate::sql::walk::for_each_child;
 use olly_types::catalog::SHARED_DATABASE;
 use olly_types::error::tried;
-use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema};
+use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableRef, TableSchema};
 use olly_types::{Code, Error, Result, TableId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -71,6 +72,13 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
     let is_new = |c: &ColumnDef| *c.name == *column && table.column(c.id).is_none_or(|old| old.name != c.name);
     let mut next = next.clone();
     next.columns = next.columns.iter().filter(|c| !is_new(c)).cloned().collect();
+    // It stays as one that cannot be read: its name would come to mean the column of a joined table. Not the array of a Nested,
+    // which ARRAY JOIN of the whole takes along unasked.
+    next.columns.extend(table.column_named(column).filter(|c| nested_of(c).is_none()).map(|c| ColumnDef {
+        default_kind: DefaultKind::Alias,
+        default: Some("`a dropped column`".to_string()),
+        ..ColumnDef::plain(c.id.0, &c.name, c.ty.clone())
+    }));
     for v in env.shared.catalog.views_of(&table.database, &table.name) {
         let Some(before) = tried(binds(env, &v, table))? else { continue };
         let misses = match binds(env, &v, &next) {
@@ -87,24 +95,27 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
     Ok(())
 }
 
-/// Refuses what reads or looks into the table whose place it takes, itself or through others: that would go with its rows.
+/// Refuses what reads or looks into itself through others: none of them could be read, or dropped. Where it `replaces` a table it may
+/// not name that itself either, which would go with its rows.
 ///
 /// # Errors
 /// 269
-pub(super) fn not_its_own(env: &QueryEnv, table: &TableSchema) -> Result<()> {
-    no_cycle(table, &table.table_ref(), &|name| env.shared.catalog.table(&name.database, &name.name))
+pub(super) fn not_its_own(env: &QueryEnv, table: &TableSchema, replaces: bool) -> Result<()> {
+    let (own, mut named) = (table.table_ref(), named_by(table));
+    named.retain(|name| replaces || *name != own);
+    no_cycle(named, &own, &|name| env.shared.catalog.table(&name.database, &name.name))
 }
 
-/// Refuses a table that would read or look into itself under the name `own`; `under`: the table that a name would mean.
+/// Refuses a table `own` where what it names leads back to it; `under`: the table that a name would mean.
 ///
 /// # Errors
 /// 269
 pub(super) fn no_cycle(
-    table: &TableSchema,
+    named: Vec<TableRef>,
     own: &TableRef,
     under: &dyn Fn(&TableRef) -> Option<Arc<TableSchema>>,
 ) -> Result<()> {
-    let (mut open, mut seen) = (named_by(table), BTreeSet::new());
+    let (mut open, mut seen) = (named, BTreeSet::new());
     while let Some(name) = open.pop() {
         if name == *own {
             let text = format!("Cannot add dependencies for '{own}', because it will lead to cyclic dependencies");
@@ -133,7 +144,7 @@ pub(super) fn named_by(dependent: &TableSchema) -> Vec<TableRef> {
 /// [`not_its_own`] for a table whose expressions come to look into something else: neither could be dropped any more.
 pub(super) fn needs_nothing_of_its_own(env: &QueryEnv, before: &TableSchema, next: &TableSchema) -> Result<()> {
     let had = needed_by(before);
-    if needed_by(next).iter().all(|name| had.contains(name)) { Ok(()) } else { not_its_own(env, next) }
+    if needed_by(next).iter().all(|name| had.contains(name)) { Ok(()) } else { not_its_own(env, next, true) }
 }
 
 /// Those of some tables that a dictionary is made of, that a table of engine Dictionary shows, or that a table's expressions look into.

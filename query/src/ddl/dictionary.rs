@@ -11,6 +11,7 @@ use crate::bind::integer_range;
 use crate::engine::dictionaries::Lifetime;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
+use crate::func::filler;
 use crate::sql::ast::{self, StatementKind};
 use crate::sql::display::{
     format_bare, format_expr, format_query, format_statement, quote_ident, write_ident, write_string,
@@ -20,6 +21,7 @@ use crate::sql::{ParseOptions, parse_statement};
 use olly_types::catalog::CatalogCommand;
 use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, Engine, TableSchema, ViewDef};
+use olly_types::text::{DateTimeInput, TextOptions, parse_value};
 use olly_types::{Code, Error, Result, TableId, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -114,6 +116,10 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     check_lifetime(&made)?;
     let is_end = |c: &ColumnDef| made.range.iter().any(|(least, most)| *c.name == least.value || *c.name == most.value);
     columns.iter().filter(|c| !is_end(c)).try_for_each(|c| check_type(&c.ty))?;
+    for c in columns.iter().filter(|c| !first.iter().any(|key| *key.value == *c.name)) {
+        let default = made.attributes.iter().find(|a| *a.name.value == *c.name).and_then(|a| a.default.as_ref());
+        default.map(|e| read_default(env, c, e)).transpose()?;
+    }
     if let [least, most] = columns.iter().filter(|c| is_end(c)).collect::<Vec<_>>().as_slice()
         && !least.ty.base().equals_but_for_zones(most.ty.base())
     {
@@ -130,9 +136,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
         comment,
         ..TableSchema::plain(TableId(0), name, columns)
     };
-    if present.is_some() {
-        super::dependents::not_its_own(env, &schema)?;
-    }
+    super::dependents::not_its_own(env, &schema, present.is_some())?;
     let create = CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists: d.if_not_exists };
     in_place_of(env, turn, present.map(|t| t.table_ref()), vec![create])
 }
@@ -147,6 +151,28 @@ fn check_type(ty: &Type) -> Result<()> {
         return Err(Error::new(Code::UnknownType, format!("Unknown type {ty} for dictionary attribute")));
     }
     Ok(())
+}
+
+/// The DEFAULT of an attribute. As in ClickHouse it is a literal, which is read as a text of the attribute's type; an empty one says nothing.
+pub(crate) fn read_default(env: &QueryEnv, column: &ColumnDef, e: &ast::Expr) -> Result<Value> {
+    let text = match &e.kind {
+        ast::ExprKind::Literal(ast::Literal::String(text)) => text.clone(),
+        ast::ExprKind::Literal(_) if !e.parenthesized => format_expr(e).into_bytes(),
+        _ => return Err(Error::new(Code::SyntaxError, format!("The DEFAULT of {} must be a literal", column.name))),
+    };
+    if text.is_empty() {
+        return Ok(filler(&column.ty));
+    }
+    if column.ty.is_nullable() && text.eq_ignore_ascii_case(b"NULL") {
+        return Ok(Value::Null);
+    }
+    let options = TextOptions { date_time_input: DateTimeInput::Basic, ..TextOptions::clone(&env.context.formats) };
+    parse_value(&text, &column.ty, &options).map_err(|e| {
+        // To ClickHouse no digits are an integer too, and all else is left over.
+        let is_number = column.ty.base().is_integer() && *column.ty.base() != Type::Bool;
+        let code = if is_number { Code::UnexpectedDataAfterParsedValue } else { e.code };
+        Error::new(code, format!("{} (the DEFAULT of {})", e.message, column.name))
+    })
 }
 
 /// A dictionary that keeps rows says for how long. As in ClickHouse COMPLEX_KEY_DIRECT may say it too.

@@ -2,7 +2,7 @@
 
 use super::propose;
 use crate::agg::combinator::is_aggregate;
-use crate::bind::as_written_now;
+use crate::bind::{Binder, as_written_now};
 use crate::engine::execute::Outcome;
 use crate::exec::QueryEnv;
 use crate::func::registry;
@@ -11,7 +11,7 @@ use crate::sql::rewrite::{applied, each_expression, each_part};
 use crate::sql::{ast, expression_of};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::Engine;
-use olly_types::{Code, Error, Result};
+use olly_types::{Code, Error, Result, Value};
 use std::sync::Arc;
 
 pub(super) fn create(env: &Arc<QueryEnv>, f: &ast::CreateFunction) -> Result<Outcome> {
@@ -71,7 +71,7 @@ impl Inliner<'_> {
         let database = &self.env.context.database;
         let is_one =
             |name: &str| self.env.shared.catalog.table(database, name).is_some_and(|t| t.engine == Engine::Dictionary);
-        let is_call = ["dictGet", "dictHas", "dictIsIn"].iter().any(|start| f.name.starts_with(start));
+        let is_call = is_lookup(f);
         match f.args.first_mut().filter(|_| is_call).map(|name| &mut name.kind) {
             Some(ast::ExprKind::Literal(ast::Literal::String(name)))
                 if !name.contains(&b'.') && is_one(&String::from_utf8_lossy(name)) =>
@@ -111,6 +111,11 @@ impl Inliner<'_> {
             Err(error) => self.failed = Err(error),
         }
     }
+}
+
+/// Whether the first argument of a call is the name of a dictionary.
+fn is_lookup(f: &ast::FunctionCall) -> bool {
+    ["dictGet", "dictHas", "dictIsIn"].iter().any(|start| f.name.starts_with(start))
 }
 
 /// Refuses what the parser would find too deep: the depths of bodies and arguments add up, and each walk takes stack for them.
@@ -181,11 +186,28 @@ fn of_ttl(elements: &mut [ast::TtlElement]) -> impl Iterator<Item = &mut ast::Ex
     elements.iter_mut().flat_map(super::ttl::exprs)
 }
 
-pub(super) fn inlined_table(env: &QueryEnv, table: &ast::CreateTable) -> Result<ast::CreateTable> {
+/// Writes down the name that a call computes for its dictionary or its table for joins: `currentDatabase() || '.d'` would mean another
+/// to each who inserts, and would keep none from being dropped.
+fn settle_name(env: &Arc<QueryEnv>, e: &mut ast::Expr) {
+    if let ast::ExprKind::Function(f) = &mut e.kind
+        && (is_lookup(f) || f.name.starts_with("joinGet"))
+        && let Some(name) = f.args.first_mut().filter(|name| matches!(name.kind, ast::ExprKind::Function(_)))
+        // What is wrong with it is told when the whole is bound.
+        && let Ok(bound) = Binder::new(env, None).standalone(name, &[])
+        && let Some(text) = bound.as_literal().and_then(Value::as_bytes).filter(|_| bound.ty.base().is_string())
+    {
+        name.kind = ast::ExprKind::Literal(ast::Literal::String(text.to_vec()));
+    }
+}
+
+pub(super) fn inlined_table(env: &Arc<QueryEnv>, table: &ast::CreateTable) -> Result<ast::CreateTable> {
     let mut table = table.clone();
     if let Some(e) = &mut table.elements {
         inline(env, e.columns.iter_mut().flat_map(of_column).chain(&mut e.primary_key))?;
         inline(env, e.indexes.iter_mut().map(|i| &mut i.expr).chain(e.constraints.iter_mut().map(|c| &mut c.expr)))?;
+        for default in e.columns.iter_mut().filter_map(|c| c.default.as_mut()?.expr.as_mut()) {
+            each_part(default, &mut |part| settle_name(env, part));
+        }
     }
     if let ast::CreateSource::Query { query, .. } = &mut table.source {
         inline_in_query(env, query)?;

@@ -91,7 +91,7 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
     };
     for name in moved.keys().filter(|_| !is_taken) {
         if let Some(table) = under(name) {
-            super::dependents::no_cycle(&table, name, &under)?;
+            super::dependents::no_cycle(super::dependents::named_by(&table), name, &under)?;
         }
     }
     if !moves.is_empty() {

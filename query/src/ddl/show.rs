@@ -60,7 +60,7 @@ pub fn describe(env: &Arc<QueryEnv>, d: &ast::Describe) -> Result<Outcome> {
             described(env, names, t.declared().map(description).collect())
         }
         ast::TableExprKind::Subquery(q) => {
-            let bound = with_binder(env, |b| b.idle(q))?;
+            let bound = with_binder(env, |b| b.as_shown(b.idle(q)?))?;
             plain(bound.columns.into_iter().map(|c| (c.name, c.ty)).collect())
         }
         ast::TableExprKind::Function(f) => {

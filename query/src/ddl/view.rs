@@ -121,9 +121,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     schema.view = Some(Box::new(view));
     let again = |env: &Arc<QueryEnv>| view_of(env, &mut query.clone(), v.materialized, listed);
     let turn = (!v.temporary).then(|| seen.turn(env, &schema, again)).transpose()?;
-    if present.is_some() || early {
-        super::dependents::not_its_own(env, &schema)?;
-    }
+    super::dependents::not_its_own(env, &schema, present.is_some() || early)?;
     let Some(turn) = turn else {
         env.session.create_temporary(schema, &env.shared.sessions)?;
         return Ok(Outcome::Done);
@@ -233,15 +231,22 @@ pub(super) fn view_of(
     }
     let mut source = None;
     if materialized {
-        let mut needs_parts = false;
-        let first = way_to_first_table(query, &mut |select| needs_parts |= reads_as_of_parts(select));
+        let (mut needs_parts, mut has_from) = (false, false);
+        let first = way_to_first_table(query, &mut |select| {
+            needs_parts |= reads_as_of_parts(select);
+            has_from = select.from.is_some();
+        });
         let first = first.and_then(|t| Some((t.database.as_ref()?, &t.name)));
-        let (database, name) = first.ok_or_else(|| Error::unsupported("a materialized view that follows no table"))?;
+        if first.is_none() && has_from {
+            let text = "StorageMaterializedView cannot be created from table functions";
+            return Err(Error::new(Code::NotSupportedInMaterializedView, text));
+        }
         if needs_parts {
             let text = "MATERIALIZED VIEW cannot have PREWHERE, SAMPLE or FINAL";
             return Err(Error::new(Code::NotSupportedInMaterializedView, text));
         }
-        source = Some(TableRef { database: database.value.as_str().into(), name: name.value.as_str().into() });
+        source =
+            first.map(|(d, name)| TableRef { database: d.value.as_str().into(), name: name.value.as_str().into() });
     }
     // With `env` in any case: it keeps the snapshots that binding takes, and POPULATE reads them.
     let mut bound = match with_binder(env, |b| b.described_as_view(query)) {

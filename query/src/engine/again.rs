@@ -159,6 +159,9 @@ impl BlockSource for Patient {
     fn rows_before_limit(&self) -> Option<u64> {
         self.source.as_ref().and_then(BlockSource::rows_before_limit)
     }
+    fn rows_before_aggregation(&self) -> Option<u64> {
+        self.source.as_ref().and_then(BlockSource::rows_before_aggregation)
+    }
     fn totals(&mut self) -> Option<Block> {
         self.source.as_mut().and_then(BlockSource::totals)
     }

@@ -85,6 +85,10 @@ pub trait BlockSource: Send {
     fn rows_before_limit(&self) -> Option<u64> {
         None
     }
+    /// Rows that were aggregated, once the stream ended (None: not asked for, or no aggregation).
+    fn rows_before_aggregation(&self) -> Option<u64> {
+        None
+    }
     fn totals(&mut self) -> Option<Block> {
         None
     }
@@ -175,6 +179,10 @@ impl RowStream {
     /// Rows before LIMIT, after the end.
     pub fn rows_before_limit(&self) -> Option<u64> {
         self.source.rows_before_limit()
+    }
+    /// Rows that were aggregated, after the end.
+    pub fn rows_before_aggregation(&self) -> Option<u64> {
+        self.source.rows_before_aggregation()
     }
     /// The TOTALS row, after the end.
     pub fn totals(&mut self) -> Option<Block> {
@@ -320,7 +328,7 @@ pub trait SystemTables: Send + Sync {
     ///
     /// # Errors
     /// 715 where it is of none.
-    fn detect(&self, _: &[u8], _: &SystemContext<'_>) -> Result<&'static str> {
+    fn detect(&self, _: &[u8], _: &SystemContext<'_>) -> Result<Detected> {
         Err(Error::unsupported("reading formats"))
     }
     /// 73 for a name that no format of ClickHouse has.
@@ -364,6 +372,13 @@ pub struct FileFormat<'a> {
 
 /// Data of a format, and its columns.
 pub type Data<'a> = (&'a [u8], &'a [(String, Type)]);
+
+/// What data without a format's name has turned out to be.
+pub struct Detected {
+    pub format: &'static str,
+    /// Its columns, where the format was told by inferring them.
+    pub columns: Option<Vec<(String, Type)>>,
+}
 
 /// What a system table may look at.
 pub struct SystemContext<'a> {

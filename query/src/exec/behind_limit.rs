@@ -3,9 +3,10 @@
 //! sorted. And it pushes the sort of a query below the LIMIT of its subquery, which then takes other rows.
 
 use super::before_limit::LIMITING;
-use super::conditions::{fails, ours};
+use super::conditions::{fails, has_part};
 use super::node::over_one_input;
 use super::window::WindowExec;
+use crate::expr::Expr;
 use datafusion::common::Result as DfResult;
 use datafusion::common::config::ConfigOptions;
 use datafusion::common::tree_node::{Transformed, TransformedResult, TreeNode};
@@ -33,12 +34,7 @@ impl PhysicalOptimizerRule for BehindLimits {
                 if !LIMITING.contains(&input.name()) {
                     return Ok(Transformed::no(node));
                 }
-                let mut stays = false;
-                for e in projection.expr() {
-                    stays |= fails(&e.expr)?;
-                    stays |= e.expr.exists(|e| Ok(ours(e).is_some_and(|udf| udf.expr.depends_on_order())))?;
-                }
-                if !stays {
+                if !projection.expr().iter().any(|e| fails(&e.expr) || has_part(&e.expr, Expr::depends_on_order)) {
                     return Ok(Transformed::no(node));
                 }
                 let input: Arc<dyn ExecutionPlan> =

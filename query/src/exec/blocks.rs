@@ -6,7 +6,7 @@
 
 use super::QueryEnv;
 use super::chain::ChainExec;
-use super::conditions::ours;
+use super::conditions::{has_part, ours};
 use super::filter::FilterRowsExec;
 use super::guard::over;
 use super::held::held_bytes;
@@ -50,23 +50,13 @@ impl WholeBatches {
 }
 
 /// Whether the value of one of these depends on where a batch begins or ends.
-pub(super) fn depend_on_block(exprs: &[Arc<dyn PhysicalExpr>]) -> DfResult<bool> {
-    any_of(exprs, Expr::depends_on_block)
-}
-
-/// Whether one of these has an expression of ours of which `is` holds.
-pub(super) fn any_of(exprs: &[Arc<dyn PhysicalExpr>], is: fn(&Expr) -> bool) -> DfResult<bool> {
-    for e in exprs {
-        if e.exists(|e| Ok(ours(e).is_some_and(|udf| is(&udf.expr))))? {
-            return Ok(true);
-        }
-    }
-    Ok(false)
+pub(super) fn depend_on_block(exprs: &[Arc<dyn PhysicalExpr>]) -> bool {
+    exprs.iter().any(|e| has_part(e, Expr::depends_on_block))
 }
 
 /// Whether the value of one of these for a row depends on other rows.
-pub(super) fn see_other_rows(exprs: &[Arc<dyn PhysicalExpr>]) -> DfResult<bool> {
-    any_of(exprs, |e| e.depends_on_order() || e.depends_on_block())
+pub(super) fn see_other_rows(exprs: &[Arc<dyn PhysicalExpr>]) -> bool {
+    exprs.iter().any(|e| has_part(e, |own| own.depends_on_order() || own.depends_on_block()))
 }
 
 /// What a projection or a filter evaluates; nothing of other operators.
@@ -80,7 +70,7 @@ pub(super) fn evaluated_by(node: &Operator) -> &[Arc<dyn PhysicalExpr>] {
 
 /// The operator over blocks, if it is a projection or a filter that needs them.
 pub(super) fn where_needed(node: Operator, env: &Arc<QueryEnv>) -> DfResult<Transformed<Operator>> {
-    let input = if depend_on_block(evaluated_by(&node))? { node.children().pop().cloned() } else { None };
+    let input = if depend_on_block(evaluated_by(&node)) { node.children().pop().cloned() } else { None };
     let Some(input) = input else { return Ok(Transformed::no(node)) };
     let mut marked = None;
     for e in evaluated_by(&node) {

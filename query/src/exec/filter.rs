@@ -8,6 +8,7 @@ use super::QueryEnv;
 use super::blocks::WholeBatches;
 use super::guard::{Portion, TARGET};
 use super::held::{compacted, held_bytes};
+use super::left_out::{keys_of, without_left_out};
 use super::node::{Env, over_one_input, plain_properties};
 use crate::expr::meter;
 use crate::plan::udf::to_df;
@@ -97,9 +98,10 @@ impl ExecutionPlan for FilterRowsExec {
         let filtered = Filtered {
             input: Some(self.input.execute(partition, context)?),
             condition: Arc::clone(&self.condition),
+            keys: keys_of(&self.input),
             columns: self.columns.clone(),
             env: Arc::clone(&self.env.0),
-            portion: Portion::first_for(std::slice::from_ref(&self.condition))?,
+            portion: Portion::first_for(std::slice::from_ref(&self.condition)),
             rest: None,
             keeps_batches,
             gathered: BatchCoalescer::new(self.schema(), rows).with_biggest_coalesce_batch_size(gathers_up_to),
@@ -115,6 +117,8 @@ struct Filtered {
     /// None when no more of it is read.
     input: Option<SendableRecordBatchStream>,
     condition: Arc<dyn PhysicalExpr>,
+    /// See [`keys_of`].
+    keys: Option<Arc<[usize]>>,
     columns: Option<Arc<[usize]>>,
     env: Arc<QueryEnv>,
     portion: Portion,
@@ -139,7 +143,14 @@ impl Filtered {
         let part = if rows == batch.num_rows() { batch.clone() } else { compacted(&batch.slice(from, rows))? };
         self.rest = (rows < left).then_some((batch, from + rows));
         meter::take_peak();
-        let holds = self.condition.evaluate(&part)?.into_array(rows)?;
+        let (holds, part) = match (self.condition.evaluate(&part), &self.keys) {
+            (Err(error), Some(keys)) => {
+                let fewer = without_left_out(error, &self.condition, &part, keys, &self.env.context)?;
+                (self.condition.evaluate(&fewer)?, fewer)
+            }
+            (holds, _) => (holds?, part),
+        };
+        let holds = holds.into_array(part.num_rows())?;
         self.portion.saw(rows, meter::take_peak());
         let part = match &self.columns {
             Some(columns) => part.project(columns)?,

@@ -166,8 +166,8 @@ impl Default for Portion {
 
 impl Portion {
     /// The portion with which these expressions begin.
-    pub(super) fn first_for(exprs: &[Arc<dyn PhysicalExpr>]) -> DfResult<Portion> {
-        Ok(Portion { is_whole: blocks::depend_on_block(exprs)?, ..Portion::default() })
+    pub(super) fn first_for(exprs: &[Arc<dyn PhysicalExpr>]) -> Portion {
+        Portion { is_whole: blocks::depend_on_block(exprs), ..Portion::default() }
     }
     /// Rows of the next portion where `left` are left. A rest that is not much more goes with it: a part is copied out of
     /// its batch.

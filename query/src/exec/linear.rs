@@ -7,7 +7,7 @@
 
 use super::QueryEnv;
 use super::array_join::ArrayJoin;
-use super::conditions::{guarded, keys_of};
+use super::conditions::guarded;
 use super::filter::FilterRowsExec;
 use super::node::Operator;
 use super::project::ProjectExec;
@@ -253,7 +253,7 @@ impl<'p> Source<'p> {
             return Ok(scan);
         }
         let all = conjunction(self.conditions.iter().map(|e| scan.expr(e)).collect::<DfResult<Vec<_>>>()?);
-        let all = guarded(&all, &scan.operator.schema(), keys_of(&scan.operator))?.unwrap_or(all);
+        let all = guarded(&all, &scan.operator.schema())?.unwrap_or(all);
         let (places, columns): (Vec<usize>, Vec<&str>) =
             columns.into_iter().enumerate().filter(|(_, name)| self.wanted.contains(name)).unzip();
         let places = (self.wanted.len() < self.read.len()).then(|| places.into());

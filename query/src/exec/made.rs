@@ -1,4 +1,4 @@
-//! Rows that were made before the query runs, as a leaf: those of a recursive CTE.
+//! Rows that were made before the query runs, as a leaf: those of a recursive CTE, and of `loop`.
 
 use super::QueryEnv;
 use super::source::{Pull, SourceExec};
@@ -51,6 +51,9 @@ impl TableProvider for MadeTable {
         // Batch, and how many of its rows were given.
         let mut at = (0, 0);
         let pull: Pull = Box::new(move || {
+            if rows.repeats && at.0 == rows.batches.len() {
+                at.0 = 0;
+            }
             let Some((arrays, all)) = rows.batches.get(at.0) else {
                 return match &rows.end {
                     Some(e) => Err(e.clone()),
@@ -65,7 +68,7 @@ impl TableProvider for MadeTable {
                 .map(Some)
                 .map_err(|e| from_df(e.into()))
         });
-        let total = self.rows.count();
-        Ok(Arc::new(SourceExec::new("ReadFromPreparedSource".into(), schema, vec![pull], Some(total), false)))
+        let total = (!self.rows.repeats).then(|| self.rows.count());
+        Ok(Arc::new(SourceExec::new("ReadFromPreparedSource".into(), schema, vec![pull], total, false)))
     }
 }

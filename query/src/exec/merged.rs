@@ -1,5 +1,6 @@
 //! Rows of a small table in the order in which the last OPTIMIZE or mutation left them in ClickHouse: those of one partition together,
-//! sorted by the table's key. Here they stay where they came in, or move behind the others when they change.
+//! sorted by the table's key. Here they stay where they came in, or move behind the others when they change. Those of a table that
+//! folds rows are in the data groups of their keys, so all of them are sorted, part by part.
 
 use super::QueryEnv;
 use super::guard::parted;
@@ -29,8 +30,8 @@ pub(super) struct Merged {
     /// Columns that are read for the order alone, behind the others.
     pub keys: Vec<ColumnId>,
     table: Arc<TableSchema>,
-    /// Partitions in the order in which ClickHouse reads their parts.
-    partitions: Vec<Arc<str>>,
+    /// In the order in which ClickHouse reads them.
+    parts: Vec<ShownPart>,
 }
 
 /// A table's rows, those in parts and those on their way.
@@ -69,24 +70,26 @@ pub fn is_read_by_parts(env: &QueryEnv, table: &TableSchema, parts: &[ShownPart]
 impl Merged {
     /// None where rows stay as they come. The request gets the columns of the key.
     pub fn of(env: &QueryEnv, table: &Arc<TableSchema>, request: &mut ScanRequest) -> Option<Merged> {
-        let rows = env.shared.mutations.merged_rows(env.session.tenant.tenant, table.id);
+        let merged = env.shared.mutations.merged_rows(env.session.tenant.tenant, table.id);
         let total = total(env, table);
-        if rows == 0 || total > MOST || request.columns.is_empty() || !part_order::is_small(table, 1) {
+        let is_sorted = table.fold.is_some() || merged > 0 && part_order::is_small(table, 1);
+        if !is_sorted || total > MOST || request.columns.is_empty() {
             return None;
         }
-        let keys: Vec<ColumnId> = table.partition_key.iter().chain(&table.sort_key).copied().collect();
-        if keys.is_empty() || keys.iter().any(|id| table.column(*id).is_none_or(|c| c.since.is_some())) {
+        let parts = env.shared.parts.of(env.session.tenant.tenant, table.id, total).unwrap_or_default();
+        let rows = if table.fold.is_some() && !parts.is_empty() { total } else { merged };
+        let mut keys: Vec<ColumnId> = table.partition_key.iter().chain(&table.sort_key).copied().collect();
+        if rows == 0 || keys.is_empty() || keys.iter().any(|id| table.column(*id).is_none_or(|c| c.since.is_some())) {
             return None;
         }
+        keys.extend(table.fold.as_ref().map(|fold| fold.arrival));
         request.columns.extend(keys.iter().map(|id| ScanColumn { column: *id, access: Access::Whole }));
         request.limit = None;
         if rows < total {
             // The others stand behind these by number.
             request.prune = Vec::new();
         }
-        let parts = env.shared.parts.of(env.session.tenant.tenant, table.id, total).unwrap_or_default();
-        let partitions = parts.iter().map(|p| Arc::clone(&p.rows.partition)).collect();
-        Some(Merged { rows: rows as usize, keys, table: Arc::clone(table), partitions })
+        Some(Merged { rows: rows as usize, keys, table: Arc::clone(table), parts })
     }
 
     /// The rows of a scan of `read` columns, of which `schema` has those that were asked for. `numbered`: their order tells
@@ -136,8 +139,7 @@ impl Merged {
             let at = self.keys.iter().position(|k| *k == id)?;
             first.columns().get(shown + at).map(Arc::clone)
         };
-        let rank = |name: &str| self.partitions.iter().position(|p| **p == *name);
-        let sorted = match part_order::order(&self.table, rows, &key, &rank)? {
+        let sorted = match part_order::order(&self.table, rows, &key, &self.parts)? {
             Some(order) => take_record_batch(&first, &order).map_err(internal)?,
             None => first,
         };

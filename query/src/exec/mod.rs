@@ -3,6 +3,7 @@
 pub mod array_join;
 mod awaited;
 mod batch_size;
+pub mod before_aggregation;
 pub mod before_limit;
 mod begun;
 mod behind_limit;
@@ -35,6 +36,7 @@ mod join_table;
 mod keep_sorts;
 mod kept_side;
 pub mod known;
+mod left_out;
 pub mod limit;
 pub mod limit_by;
 pub mod limit_range;

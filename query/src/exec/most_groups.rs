@@ -1,5 +1,6 @@
 //! `max_rows_to_group_by` ahead of an aggregation, where its aggregates cannot keep it: under `group_by_overflow_mode = 'break'`,
-//! which must end the reading, and for ROLLUP and CUBE, of which ClickHouse counts only the groups by all keys.
+//! which must end the reading, and for ROLLUP and CUBE, of which ClickHouse counts only the groups by all keys; of
+//! GROUPING SETS, those of each set.
 
 use super::QueryEnv;
 use super::gather::Keys;

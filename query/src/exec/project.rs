@@ -5,7 +5,8 @@
 //! over fewer, unless its values depend on other rows. What is on its way up is held of the query's memory.
 
 use super::QueryEnv;
-use super::blocks::{WholeBatches, any_of, see_other_rows};
+use super::blocks::{WholeBatches, see_other_rows};
+use super::conditions::has_part;
 use super::guard::{Portion, TARGET, parted};
 use super::held::{compacted, held_bytes};
 use super::node::{Env, over_one_input, plain_properties};
@@ -81,7 +82,7 @@ impl ProjectExec {
         if !self.made.iter().any(is_early) || self.made.iter().all(is_early) {
             return Ok(None);
         }
-        if any_of(&self.exprs, |e| !e.deterministic())? {
+        if self.exprs.iter().any(|e| has_part(e, |own| !own.deterministic())) {
             return Ok(None);
         }
         let (below, schema) = (self.input.schema(), self.schema());
@@ -147,8 +148,8 @@ impl ExecutionPlan for ProjectExec {
             schema: Arc::clone(&schema),
             held: env.memory.empty(),
             env,
-            portion: Portion::first_for(&self.exprs)?,
-            tries_again: !see_other_rows(&self.exprs)?,
+            portion: Portion::first_for(&self.exprs),
+            tries_again: !see_other_rows(&self.exprs),
             keeps_batches,
             given: None,
             rest: None,

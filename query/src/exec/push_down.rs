@@ -2,7 +2,7 @@
 
 use super::match_join::MatchJoin;
 use super::rows::Rows;
-use crate::expr::may_fail;
+use crate::expr::{Expr, fails_itself};
 use crate::plan::udf::{ExprUdf, without_row_bytes};
 use datafusion::common::Result;
 use datafusion::common::tree_node::{Transformed, TreeNode, TreeNodeRecursion};
@@ -123,9 +123,16 @@ fn passes(node: &dyn UserDefinedLogicalNode, input: usize, e: &DfExpr) -> bool {
 /// Whether it is no error for rows that other conditions would have left out.
 fn is_safe(e: &DfExpr) -> bool {
     match ExprUdf::of(e) {
-        Some((udf, args)) => !may_fail(&udf.expr) && args.iter().all(is_safe),
+        Some((udf, args)) => takes_all_rows(&udf.expr) && args.iter().all(is_safe),
         None => matches!(e, DfExpr::Column(_)),
     }
+}
+
+/// A search for a constant pattern is dear, but no text is an error to it.
+fn takes_all_rows(e: &Expr) -> bool {
+    let searches = |name: &&str| matches!(e.call(name), Some([_, pattern]) if pattern.as_literal().is_some());
+    (!fails_itself(e) || ["like", "notLike", "ilike", "notILike", "match"].iter().any(searches))
+        && e.children().iter().all(takes_all_rows)
 }
 
 fn filtered(input: LogicalPlan, all: Vec<&DfExpr>) -> LogicalPlan {

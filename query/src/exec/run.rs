@@ -1,6 +1,7 @@
 //! Running a bound query: planning by DataFusion with the few rules that pay, and the stream of blocks.
 
 use super::QueryEnv;
+use super::before_aggregation::BeforeAggregation;
 use super::before_limit::BeforeLimit;
 use super::blocks::WholeBatches;
 use super::extremes::{Extremes, Seen};
@@ -38,6 +39,7 @@ pub struct Planned {
     state: SessionState,
     env: Arc<QueryEnv>,
     seen: Option<Arc<Seen>>,
+    before_aggregation: Option<BeforeAggregation>,
 }
 
 impl Planned {
@@ -47,12 +49,14 @@ impl Planned {
         // The row of totals is made beside the plan.
         if bound.totals.is_none() {
             bound.plan.drop_unread_windows();
+            bound.plan.compute_late();
         }
         let state = state(env, &bound.plan)?;
-        let plan = Lower::new(env).bound(bound)?;
+        let mut lower = Lower::new(env);
+        let (plan, before_aggregation) = (lower.bound(bound)?, lower.before_aggregation.take());
         env.cancel.check()?;
         env.counters.spend(Phase::Logical, began.elapsed());
-        Ok(Planned { plan, state, env: Arc::clone(env), seen: Seen::of(&bound.plan) })
+        Ok(Planned { plan, state, env: Arc::clone(env), seen: Seen::of(&bound.plan), before_aggregation })
     }
 
     /// The logical plan after its rules.
@@ -81,7 +85,7 @@ impl Planned {
     pub fn start(mut self, header: Vec<Output>, before_limit: Option<BeforeLimit>) -> Result<StreamSource> {
         let began = Instant::now();
         let mut plan = self.physical()?;
-        let Planned { state, env, seen, .. } = self;
+        let Planned { state, env, seen, before_aggregation, .. } = self;
         if let Some(count) = &before_limit {
             plan = count.counted(&plan)?;
         }
@@ -101,7 +105,7 @@ impl Planned {
         };
         let streams = streams.into_iter().map(noted).collect();
         let mut source = StreamSource::new(env, header, streams, before_limit);
-        source.seen = seen;
+        (source.seen, source.before_aggregation) = (seen, before_aggregation);
         Ok(source)
     }
 }
@@ -209,6 +213,7 @@ pub struct StreamSource {
     header: Vec<Output>,
     env: Arc<QueryEnv>,
     before_limit: Option<BeforeLimit>,
+    before_aggregation: Option<BeforeAggregation>,
     rows: u64,
     bytes: u64,
     done: bool,
@@ -257,6 +262,7 @@ impl StreamSource {
             header,
             env,
             before_limit,
+            before_aggregation: None,
             rows: 0,
             bytes: 0,
             done: false,
@@ -373,6 +379,9 @@ impl BlockSource for StreamSource {
     }
     fn rows_before_limit(&self) -> Option<u64> {
         self.before_limit.as_ref().map(BeforeLimit::rows)
+    }
+    fn rows_before_aggregation(&self) -> Option<u64> {
+        self.before_aggregation.as_ref().map(BeforeAggregation::rows)
     }
 }
 

@@ -22,7 +22,7 @@ pub(super) fn read(env: &QueryEnv, plan: &Plan, limited: bool) -> Option<u64> {
     match plan {
         Plan::One => Some(1),
         Plan::Values { rows, .. } => Some(*rows as u64),
-        Plan::Made { rows, .. } => Some(rows.count()),
+        Plan::Made { rows, .. } => (!rows.repeats).then(|| rows.count()),
         Plan::System(_) => None,
         Plan::Numbers { count, .. } => *count,
         Plan::Scan(scan) => {

@@ -45,8 +45,8 @@ pub struct SourceExec {
     is_estimated: bool,
     properties: Arc<PlanProperties>,
     scan: Option<Scanned>,
-    /// Places of the columns by which ClickHouse leaves parts and granules of the table unread.
-    pub(super) keys: Vec<usize>,
+    /// Places of the columns by which ClickHouse leaves parts and granules unread. None where it is no MergeTree.
+    pub(super) keys: Option<Arc<[usize]>>,
 }
 
 /// What a source over a table reads, where it may be read in any order.
@@ -89,7 +89,7 @@ impl SourceExec {
         .with_scheduling_type(SchedulingType::Cooperative);
         let partitions = Mutex::new(pulls.into_iter().map(Some).collect());
         let properties = Arc::new(properties);
-        SourceExec { label, schema, partitions, rows, is_estimated: true, properties, scan: None, keys: Vec::new() }
+        SourceExec { label, schema, partitions, rows, is_estimated: true, properties, scan: None, keys: None }
     }
 
     /// The rows that ClickHouse expects of it.
@@ -213,12 +213,12 @@ impl ScanTable {
         self.columns.get(self.schema.index_of(name).ok()?).cloned()
     }
 
-    fn keys_among(&self, projection: &[usize]) -> Vec<usize> {
+    fn keys_among(&self, projection: &[usize]) -> Option<Arc<[usize]>> {
         let table = self.snapshot.0.schema();
         let keys = || table.sort_key.iter().chain(&table.partition_key).chain(&table.event_time);
         let is_key = |i: usize| self.columns.get(i).is_some_and(|(c, _)| keys().any(|id| *id == c.column));
-        let places = projection.iter().enumerate().filter(|(_, i)| table.engine.is_merge_tree() && is_key(**i));
-        places.map(|(place, _)| place).collect()
+        let places = projection.iter().enumerate().filter(|(_, i)| is_key(**i));
+        table.engine.is_merge_tree().then(|| places.map(|(place, _)| place).collect())
     }
 
     /// Refuses what does not use the indexes that settings demand. Counting all rows needs none.

@@ -136,7 +136,7 @@ fn below(
         return Ok(source.with_first(column, &first)?.map(|source| Arc::new(source) as Arc<dyn ExecutionPlan>));
     }
     // A scan that is told would leave those out, or bring them later.
-    if see_other_rows(evaluated_by(node))? {
+    if see_other_rows(evaluated_by(node)) {
         return Ok(None);
     }
     let passes = node.is::<GuardExec>()

@@ -119,22 +119,6 @@ fn step(e: &Expr) -> Option<(&Expr, i64)> {
     (OF_MOMENT.contains(&name) && is_wide && !by_months).then_some((arg, if by_days { SET_BACK } else { 0 }))
 }
 
-/// Whether it is a call that rounds or converts a time, and fails for none unless `date_time_overflow_behavior` asks for that.
-pub(super) fn takes_all_times(e: &Expr) -> bool {
-    let (ExprKind::Call { function, args }, Some((time, _))) = (&e.kind, step(e)) else { return false };
-    let name = function.name;
-    // Times before it are errors.
-    let has_origin = name == "toStartOfInterval" && args.iter().skip(1).any(|a| a.ty.base().is_temporal());
-    let rounds = OF_CLOCK.contains(&name) || OF_CALENDAR.contains(&name);
-    match time.ty.base() {
-        Type::DateTime(..) => !has_origin,
-        // Numbers and finer units do not hold them all.
-        Type::DateTime64(..) => !has_origin && (rounds || matches!(e.ty.base(), Type::Date | Type::DateTime(..))),
-        Type::Date => !has_origin && rounds,
-        _ => false,
-    }
-}
-
 /// Whether an expression knows no other zone than UTC.
 fn is_of_utc(e: &Expr, context: &EvalContext) -> bool {
     let is_utc = |zone: &[u8]| matches!(zone, b"UTC" | b"Etc/UTC");

@@ -2,9 +2,11 @@
 //! first rows, each sorted by the table's key. Who reads them without ORDER BY sees that order.
 
 use super::partitions::Touched;
+use crate::engine::ShownPart;
 use crate::expr::{internal, metered};
-use arrow::array::{ArrayRef, UInt32Array};
+use arrow::array::{ArrayRef, AsArray, UInt32Array, UInt64Array};
 use arrow::compute::SortOptions;
+use arrow::datatypes::UInt64Type;
 use arrow::row::{RowConverter, SortField};
 use olly_types::batch::ranked;
 use olly_types::schema::TableSchema;
@@ -25,7 +27,7 @@ pub(super) fn sorted(
     columns: Vec<(ColumnId, ArrayRef)>,
 ) -> Result<Vec<(ColumnId, ArrayRef)>> {
     let find = |id: ColumnId| columns.iter().find(|(c, _)| *c == id).map(|(_, a)| ArrayRef::clone(a));
-    let Some(order) = order(schema, rows, &find, &|_| None)? else { return Ok(columns) };
+    let Some(order) = order(schema, rows, &find, &[])? else { return Ok(columns) };
     let taken = columns.iter().map(|(id, a)| Ok((*id, metered::take(a, &order).map_err(internal)?)));
     taken.collect()
 }
@@ -39,13 +41,13 @@ pub(super) fn to_compare(key: &[ArrayRef]) -> Result<Vec<ArrayRef>> {
     Ok(out)
 }
 
-/// The numbers of the rows in that order; None where they stand in it, or it is not known. `column` gives those of the keys, `rank`
-/// the place of a partition by its name, where that is not the one of its first row.
+/// The numbers of the rows in that order; None where they stand in it, or it is not known. `column` gives those of the keys and
+/// that of arrival. `parts`: those that the rows are in, in their order; none for rows that are about to be stored.
 pub(crate) fn order(
     schema: &TableSchema,
     rows: usize,
     column: &dyn Fn(ColumnId) -> Option<ArrayRef>,
-    rank: &dyn Fn(&str) -> Option<usize>,
+    parts: &[ShownPart],
 ) -> Result<Option<UInt32Array>> {
     let keys = |ids: &[ColumnId]| -> Option<Vec<ArrayRef>> { ids.iter().map(|id| column(*id)).collect() };
     let (Some(partition), Some(key)) = (keys(&schema.partition_key), keys(&schema.sort_key)) else { return Ok(None) };
@@ -53,16 +55,14 @@ pub(crate) fn order(
         return Ok(None);
     }
     let touched = Touched::of(schema, rows, column)?;
-    let rank_of = |(number, values): (usize, Result<Vec<_>>)| {
-        let name = values.and_then(|values| olly_types::partition::text(&values));
-        // Those without a place of their own are behind the others.
-        name.ok().and_then(|name| rank(&name)).unwrap_or(usize::MAX / 2 + number)
-    };
-    let ranks: Vec<usize> = touched.values().enumerate().map(rank_of).collect();
-    let place = |row: &u32| touched.of_rows.get(*row as usize).and_then(|number| ranks.get(*number as usize));
+    let arrivals = schema.fold.as_ref().filter(|_| !parts.is_empty()).and_then(|fold| column(fold.arrival));
+    let arrivals = arrivals.as_ref().and_then(|own| own.as_primitive_opt::<UInt64Type>());
+    let places = places(&touched, parts, arrivals);
+    let place = |row: &u32| places.get(*row as usize);
+    let arrival = |row: &u32| arrivals.and_then(|own| own.values().get(*row as usize));
     let mut order: Vec<u32> = (0..rows as u32).collect();
     if key.is_empty() {
-        order.sort_by_key(place);
+        order.sort_by_key(|row| (place(row), arrival(row)));
     } else {
         let key = to_compare(&key)?;
         let field = |(array, id): (&ArrayRef, &ColumnId)| {
@@ -72,11 +72,32 @@ pub(crate) fn order(
         let fields = key.iter().zip(&schema.sort_key).map(field).collect();
         let values = RowConverter::new(fields).and_then(|c| c.convert_columns(&key)).map_err(internal)?;
         order.sort_by(|a, b| {
-            place(a).cmp(&place(b)).then_with(|| values.row(*a as usize).cmp(&values.row(*b as usize)))
+            let by_key = || values.row(*a as usize).cmp(&values.row(*b as usize));
+            place(a).cmp(&place(b)).then_with(by_key).then_with(|| arrival(a).cmp(&arrival(b)))
         });
     }
     if order.windows(2).all(|w| matches!(w, [a, b] if a < b)) {
         return Ok(None);
     }
     Ok(Some(UInt32Array::from(order)))
+}
+
+/// The place of each row's part: of those of its partition the last one that began before the row arrived, or else the first.
+/// Partitions without a part are behind the others, in the order of their first rows.
+fn places(touched: &Touched, parts: &[ShownPart], arrivals: Option<&UInt64Array>) -> Vec<usize> {
+    let starts_of = |values: Result<Vec<_>>| {
+        let name = values.and_then(|values| olly_types::partition::text(&values)).ok();
+        let own = parts.iter().enumerate().filter(|(_, p)| name.as_deref() == Some(&*p.rows.partition));
+        let mut starts: Vec<(Option<u64>, usize)> = own.map(|(place, p)| (p.rows.arrival, place)).collect();
+        starts.sort_unstable();
+        starts
+    };
+    let starts: Vec<_> = touched.values().map(starts_of).collect();
+    let place = |(row, partition): (usize, &u32)| {
+        let own = starts.get(*partition as usize).map_or(&[][..], Vec::as_slice);
+        let arrival = arrivals.and_then(|all| all.values().get(row));
+        let begun = arrival.map_or(0, |at| own.partition_point(|(start, _)| *start <= Some(*at)));
+        own.get(begun.saturating_sub(1)).map_or(parts.len() + *partition as usize, |(_, place)| *place)
+    };
+    touched.of_rows.iter().enumerate().map(place).collect()
 }

@@ -67,11 +67,11 @@ impl Ahead<'_> {
             Plan::Extend { input, exprs } => {
                 Plan::Extend { exprs: self.list(exprs), input: self.rewritten(input)?.into() }
             }
-            Plan::Aggregate { input, keys, aggs, sets, states, most } => {
+            Plan::Aggregate { input, keys, aggs, sets, states, written } => {
                 let (keys, mut aggs) = (self.list(keys), aggs.clone());
                 aggs.iter_mut().flat_map(|(_, call)| &mut call.args).for_each(|arg| *arg = self.expr(arg));
                 let input = self.rewritten(input)?.into();
-                Plan::Aggregate { input, keys, aggs, sets: sets.clone(), states: states.clone(), most: *most }
+                Plan::Aggregate { input, keys, aggs, sets: sets.clone(), states: states.clone(), written: *written }
             }
             Plan::Sort { input, keys, fetch } => {
                 let mut keys = keys.clone();

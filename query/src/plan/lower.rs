@@ -2,24 +2,24 @@
 //! ClickHouse means: floats by their bits as keys, orderable integers for floats in sorts, no dictionaries in keys, defaults
 //! after outer joins.
 
+mod counted;
 mod keys;
 mod window;
 
 use super::cut::Cut;
 use super::join::Parts;
 use super::lower_groups::with_extremes;
-use super::lower_rows::through;
 use super::nodes::{self, Steps};
 use super::udaf::AggUdf;
 use super::udf::{df_column, df_expr, df_predicate};
-use super::{AggCall, Col, GroupingSets, Plan, SortKey, column_name};
+use super::{AggCall, Col, GroupingSets, Plan, SortKey, Written, column_name};
 use crate::agg::Summation;
-use crate::engine::size_limits::{Limited, Overflow, SizeLimit};
+use crate::engine::size_limits::{Limited, Overflow};
 use crate::exec::QueryEnv;
 use crate::exec::array_join::ArrayJoin;
+use crate::exec::before_aggregation::BeforeAggregation;
 use crate::exec::limits::Limit;
 use crate::exec::made::MadeTable;
-use crate::exec::most_groups::CountGroups;
 use crate::exec::most_partitions::note_groups;
 use crate::exec::source::{NumbersTable, ScanTable};
 use crate::exec::unread::note_first_rows;
@@ -33,7 +33,7 @@ use datafusion::logical_expr::{
     AggregateUDF, Expr as DfExpr, Extension, LogicalPlan, LogicalPlanBuilder, ScalarUDF, SortExpr, Union, lit,
 };
 use olly_types::{Code, Error, Result, Type, Value};
-use std::cell::Cell;
+use std::cell::{Cell, OnceCell};
 use std::sync::Arc;
 
 /// Lowers plans of one query.
@@ -45,6 +45,8 @@ pub struct Lower<'a> {
     predicates: Cell<u32>,
     /// A condition stands above the plan that is lowered, and may be pushed down into it.
     pub(super) is_filtered: Cell<bool>,
+    /// It is there once an aggregation counts into it.
+    pub before_aggregation: OnceCell<BeforeAggregation>,
 }
 
 pub(super) fn df(e: datafusion::common::DataFusionError) -> Error {
@@ -73,6 +75,7 @@ impl<'a> Lower<'a> {
             temporary: Cell::new(0),
             predicates: Cell::new(0),
             is_filtered: Cell::new(false),
+            before_aggregation: OnceCell::new(),
         }
     }
 
@@ -234,9 +237,10 @@ impl<'a> Lower<'a> {
                 let node = ArrayJoin::new(below, items, *lengths).map_err(df)?;
                 Ok(LogicalPlan::Extension(Extension { node: Arc::new(node) }))
             }
-            Plan::Aggregate { input, keys, aggs, sets, states, most } => {
+            Plan::Aggregate { input, keys, aggs, sets, states, written } => {
                 let aggs: &[(Col, AggCall)] = &keys::over_codes(aggs)?;
-                let groups = |aggs: &[(Col, AggCall)]| self.aggregate(input, keys, aggs, sets.as_ref(), states, *most);
+                let groups =
+                    |aggs: &[(Col, AggCall)]| self.aggregate(input, keys, aggs, sets.as_ref(), states, *written);
                 let groups = if states.is_empty() { self.with_lists_of_bytes(aggs, groups) } else { groups(aggs) }?;
                 self.in_order(groups, input, keys, (sets.is_some(), !states.is_empty()))
             }
@@ -370,7 +374,7 @@ impl<'a> Lower<'a> {
         aggs: &[(Col, AggCall)],
         sets: Option<&GroupingSets>,
         states: &[Col],
-        most: Option<SizeLimit>,
+        written: Option<Written>,
     ) -> Result<LogicalPlan> {
         if let (Plan::Scan(scan), [], [(column, call)], None, []) = (input, keys, aggs, sets, states)
             && call.args.is_empty()
@@ -399,9 +403,11 @@ impl<'a> Lower<'a> {
             before.push(df_expr(&key, &self.context).alias(&name));
             groups.push((Key { name, ty: key.ty }, ty));
         }
+        let (most, counts_rows) = (written.and_then(|own| own.most), written.is_some() && self.counts_rows()?);
         // The aggregates keep a limit in all threads at once; what they cannot keep is counted ahead of them, in one.
         let ahead = most.filter(|most| sets.is_some() || most.overflow == Overflow::Break);
-        let packed = if sets.is_none() && ahead.is_none() { self.packed(below, keys, &groups)? } else { None };
+        let is_plain = sets.is_none() && ahead.is_none() && !counts_rows;
+        let packed = if is_plain { self.packed(below, keys, &groups)? } else { None };
         if let Some(packed) = &packed {
             let mut key = 0..;
             before.retain(|_| key.next().is_none_or(|key| !packed.has(key)));
@@ -459,10 +465,8 @@ impl<'a> Lower<'a> {
             }
         }
         group_exprs.extend(packed.iter().map(|packed| df_column(&packed.name)));
-        if let Some(limit) = ahead {
-            let keys = groups.iter().map(|(key, _)| key.name.clone()).collect();
-            plan = through(CountGroups { limit, keys }, plan, group_exprs.clone())?;
-        }
+        let apart = sets.filter(|_| written.is_some_and(|own| own.is_by_sets));
+        plan = self.counted(plan, &groups, apart, ahead, counts_rows)?;
         if let Some(sets) = sets {
             group_exprs = vec![super::lower_groups::grouping_sets(&group_exprs, sets)];
         }

@@ -7,9 +7,11 @@ mod alternative;
 pub mod codec;
 pub mod cut;
 mod join;
+mod late;
 pub mod lower;
 mod lower_groups;
 mod lower_rows;
+mod made;
 mod nodes;
 pub(crate) mod packed;
 mod parts;
@@ -33,14 +35,14 @@ use crate::expr::Expr;
 use crate::window::Frame;
 use arrow::array::ArrayRef;
 use cut::{Cut, Ends};
-use olly_types::budget::{Budget, Reservation};
 use olly_types::port::{Access, ScanColumn, TableSnapshot};
-use olly_types::{ColumnId, Error, Result, Type};
+use olly_types::{ColumnId, Type};
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
 pub use alternative::{Alternative, no_keys};
+pub use made::Made;
 
 /// Number of a column within a query.
 pub type ColId = usize;
@@ -107,6 +109,15 @@ pub struct SortKey {
     pub expr: Expr,
     pub descending: bool,
     pub nulls_first: bool,
+}
+
+/// What is counted of an aggregation that a query has written.
+#[derive(Clone, Copy)]
+pub struct Written {
+    /// `max_rows_to_group_by`
+    pub most: Option<SizeLimit>,
+    /// To ClickHouse each of its sets of keys is an aggregation of its own: GROUPING SETS.
+    pub is_by_sets: bool,
 }
 
 /// ROLLUP, CUBE, GROUPING SETS.
@@ -279,29 +290,6 @@ impl Width {
     pub const NARROW: usize = 4 << 10;
 }
 
-/// Rows that are there before the query runs.
-#[derive(Debug)]
-pub struct Made {
-    /// Columns and number of rows.
-    pub batches: Vec<(Vec<ArrayRef>, usize)>,
-    /// Memory of the rows.
-    pub held: Reservation,
-    /// How the query ends that reads beyond them.
-    pub end: Option<Error>,
-}
-
-impl Made {
-    /// No rows.
-    pub fn new(memory: &Arc<Budget>) -> Result<Made> {
-        Ok(Made { batches: Vec::new(), held: memory.reserve(0)?, end: None })
-    }
-
-    /// How many there are.
-    pub fn count(&self) -> u64 {
-        self.batches.iter().map(|(_, rows)| *rows as u64).sum()
-    }
-}
-
 /// Operators.
 #[derive(Clone)]
 pub enum Plan {
@@ -357,8 +345,8 @@ pub enum Plan {
         sets: Option<GroupingSets>,
         /// The state of each aggregate as text, where they are merged further up.
         states: Vec<Col>,
-        /// `max_rows_to_group_by` of a GROUP BY that a query has written.
-        most: Option<SizeLimit>,
+        /// None for one that no query has written, as that of FINAL.
+        written: Option<Written>,
     },
     /// WITH TOTALS: passes groups on, whose states it merges.
     Totals {

@@ -15,8 +15,13 @@ SELECT number % 2 AS a, number % 3 AS b, count() FROM numbers(60) GROUP BY ROLLU
 SELECT number % 2 AS a, number % 25 AS b, count() FROM numbers(200) GROUP BY ROLLUP(a, b) ORDER BY ALL SETTINGS max_rows_to_group_by = 5, group_by_overflow_mode = 'any';
 SELECT number % 2 AS a, number % 25 AS b, count() FROM numbers(200) GROUP BY CUBE(a, b) ORDER BY ALL SETTINGS max_rows_to_group_by = 5, group_by_overflow_mode = 'break';
 SELECT number % 2 AS a, number % 25 AS b, count() FROM numbers(200) GROUP BY ROLLUP(a, b) WITH TOTALS ORDER BY ALL SETTINGS max_rows_to_group_by = 5, group_by_overflow_mode = 'break';
--- ours: max_rows_to_group_by with GROUPING SETS
+-- Each of GROUPING SETS counts for itself.
 SELECT number % 2 AS a, count() FROM numbers(6) GROUP BY GROUPING SETS ((a), ()) ORDER BY ALL SETTINGS max_rows_to_group_by = 5;
+SELECT number % 2 AS a, number % 5 AS b, count() FROM numbers(60) GROUP BY GROUPING SETS ((a), (b)) ORDER BY ALL SETTINGS max_rows_to_group_by = 5;
+SELECT number % 2 AS a, number % 5 AS b, count() FROM numbers(60) GROUP BY GROUPING SETS ((a), (b)) ORDER BY ALL SETTINGS max_rows_to_group_by = 4;
+SELECT number % 2 AS a, 1 AS b FROM numbers(60) GROUP BY GROUPING SETS ((b), (a, b)) ORDER BY ALL SETTINGS max_rows_to_group_by = 2;
+-- ours: max_rows_to_group_by with GROUPING SETS
+SELECT number % 2 AS a, count() FROM numbers(6) GROUP BY GROUPING SETS ((a), ()) ORDER BY ALL SETTINGS max_rows_to_group_by = 5, group_by_overflow_mode = 'any';
 -- Each query has its own limit of groups.
 SELECT count() FROM (SELECT number FROM numbers(100) GROUP BY number SETTINGS max_rows_to_group_by = 15);
 SELECT count() FROM (SELECT number FROM numbers(100) GROUP BY number SETTINGS max_rows_to_group_by = 15, group_by_overflow_mode = 'any');

@@ -272,9 +272,10 @@ impl Combined {
         matches!(name, "count" | "regr_count") || name.starts_with("uniq") && !name.starts_with("uniqCombined")
     }
 
-    /// Whether the result is the 0 of a function that counts, whatever is around it.
-    fn counts_nothing(&self, types: &[Type]) -> bool {
-        self.counts() && self.treatment(types).never
+    /// Whether no row reaches the function, so that its `result` is NULL, or the 0 of one that counts, whatever is around it.
+    fn has_no_state(&self, types: &[Type], result: &Type) -> bool {
+        *result == Type::nullable(Type::Nothing) && self.base().nulls != AggregateNulls::Own
+            || self.counts() && self.treatment(types).never
     }
 
     /// Type of the result for arguments as they stand in a query.

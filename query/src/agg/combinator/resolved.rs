@@ -3,7 +3,6 @@
 use super::{Combined, rows, state};
 use crate::agg::ties::BlockSearch;
 use crate::agg::{AggregateNulls, Repeats, States, Summation};
-use olly_types::error::tried;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -23,6 +22,18 @@ impl Resolved {
     /// The same, which adds floats one after the other by whatever keys, as a merge of parts does.
     pub fn in_turn(self) -> Resolved {
         Resolved { is_in_turn: true, ..self }
+    }
+    /// `nothingNull` or `nothingUInt64` in its place where -If has a further suffix and some argument is `NULL` itself: the condition
+    /// is then an argument like others.
+    pub fn or_nothing(self) -> Result<Resolved> {
+        let (function, base) = (&self.function, self.function.base());
+        let is_inner = function.has(rows::IF.name) && !function.ends_with(rows::IF.name);
+        let respects_nulls = base.name.ends_with("_respect_nulls");
+        if !is_inner || respects_nulls || !self.types.contains(&Type::nullable(Type::Nothing)) {
+            return Ok(self);
+        }
+        let is_zero = function.counts() || super::stays_when_empty(base.name) || super::is_list(base.name);
+        resolve(if is_zero { "nothingUInt64" } else { "nothingNull" }, Vec::new(), &self.types)
     }
     /// Whether a group's state grows with its rows.
     pub fn grows(&self) -> bool {
@@ -127,14 +138,8 @@ pub fn merging_or_null(name: &str) -> Option<String> {
 
 /// [`resolve`] for a call in a query: -IfOrNull at the end is -OrNullIf, so that it is NULL where no row meets the condition, and an
 /// array is empty. Not so of those that skip NULLs and keep their type (`countIfOrNull` is 0), of lists of quantiles, of other results that
-/// cannot be NULL, before another suffix, or in `arrayReduce`. Likewise -IfDistinct at the end is -DistinctIf,
-/// and -MergeOrNull of states of -OrNull is -OrNullMerge.
+/// cannot be NULL, before another suffix, or in `arrayReduce`. Likewise -IfDistinct at the end is -DistinctIf.
 pub fn resolve_call(name: &str, parameters: Vec<Value>, types: &[Type]) -> Result<Resolved> {
-    if let Some(turned) = merging_or_null(name)
-        && let Some(turned) = tried(resolve(&turned, parameters.clone(), types))?
-    {
-        return Ok(turned);
-    }
     let written = resolve(name, parameters, types)?;
     // A condition alone would leave nothing to be distinct.
     if let Some(rest) = name.strip_suffix("IfDistinct").filter(|_| types.len() > 1) {
@@ -146,7 +151,7 @@ pub fn resolve_call(name: &str, parameters: Vec<Value>, types: &[Type]) -> Resul
     let Some(rest) = name.strip_suffix("IfOrNull") else { return Ok(written) };
     let is_turned = match written.result {
         Type::Array(_) => !super::stays_when_empty(base.name) && !super::is_list(base.name),
-        _ => written.result.is_nullable() && !is_plain,
+        _ => written.result.is_nullable() && (!is_plain || base.name == "singleValueOrNull"),
     };
     if is_turned { resolve(&format!("{rest}OrNullIf"), written.parameters, types) } else { Ok(written) }
 }

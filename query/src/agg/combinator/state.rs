@@ -28,7 +28,7 @@ pub const STATE: Combinator = Combinator {
     infer: |inner, parameters, types| {
         let result = inner.result(parameters, types)?;
         Ok(match types {
-            _ if result == Type::nullable(Type::Nothing) || inner.counts_nothing(types) => result,
+            _ if inner.has_no_state(types, &result) => result,
             // A merged state is one of the function that is called, which may ask for other levels.
             [Type::AggregateFunction(state)] if inner.ends_with(MERGE.name) => {
                 let name = inner.name();
@@ -44,7 +44,7 @@ pub const STATE: Combinator = Combinator {
     create: |inner, parameters, types| {
         let states = inner.states(parameters, types)?;
         Ok(match inner.result(parameters, types)? {
-            result if result == Type::nullable(Type::Nothing) || inner.counts_nothing(types) => states,
+            result if inner.has_no_state(types, &result) => states,
             _ => finishing(states, |states, from, to| saved(states, from, to)),
         })
     },

@@ -12,7 +12,7 @@ use crate::bind::{Target, coerce};
 use crate::engine::size_limits::{Limited, Overflow};
 use crate::exec::totals::{OverTotals, Sums, Totals};
 use crate::expr::Expr;
-use crate::plan::{AggCall, Col, ColId, Join, Lengths, Pick, Plan};
+use crate::plan::{AggCall, Col, ColId, Join, Lengths, Pick, Plan, Written};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -76,8 +76,11 @@ impl Binder<'_> {
                 }
             }
         }
-        for (column, key) in group.keys.iter().filter(|(column, key)| column.ty == key.ty) {
-            self.note_signed(column.id, key, &[]);
+        for (column, key) in &group.keys {
+            self.note_shown(column.id, key);
+            if column.ty == key.ty {
+                self.note_signed(column.id, key, &[]);
+            }
         }
         if group.sets.is_none() {
             self.settle_no_rows(&mut group, s)?;
@@ -199,9 +202,12 @@ impl Binder<'_> {
         let of_rows = keys.iter_mut().map(|(_, key)| key).chain(aggs.iter_mut().flat_map(|(_, call)| &mut call.args));
         plan = self.share_random(plan, of_rows.collect(), Vec::new(), &[]);
         let most = Limited::Groups.by(&self.settings())?.filter(|_| !keys.is_empty());
-        if most.is_some() && all_sets.as_ref().is_some_and(|sets| !sets.of_rows) {
-            return Err(Error::unsupported("setting max_rows_to_group_by with GROUPING SETS"));
+        let is_by_sets = all_sets.as_ref().is_some_and(|sets| !sets.of_rows);
+        if is_by_sets && most.is_some_and(|most| most.overflow != Overflow::Throw) {
+            let what = "setting max_rows_to_group_by with GROUPING SETS and a group_by_overflow_mode";
+            return Err(Error::unsupported(what));
         }
+        let written = Some(Written { most, is_by_sets });
         let mut written_id = None;
         if let Some(sets) = all_sets.as_mut().filter(|_| !aggs.is_empty()) {
             let is_constant = !keys.is_empty() && keys.iter().all(|(_, key)| key.as_literal().is_some());
@@ -213,7 +219,7 @@ impl Binder<'_> {
         }
         // Of `GROUPING SETS (())` without aggregates ClickHouse leaves the rows as they are.
         if !keys.is_empty() || !aggs.is_empty() {
-            plan = Plan::Aggregate { input: plan.into(), keys, aggs, sets: all_sets, states, most };
+            plan = Plan::Aggregate { input: plan.into(), keys, aggs, sets: all_sets, states, written };
         }
         if let Some(id) = written_id {
             plan = Plan::Extend { input: plan.into(), exprs: vec![id] };

@@ -370,9 +370,9 @@ fn below_groups(plan: Plan, e: Expr) -> Plan {
         Plan::Window { input, partition, order, calls } => {
             Plan::Window { input: below_groups(*input, e).into(), partition, order, calls }
         }
-        Plan::Aggregate { input, keys, aggs, sets, states, most } => {
+        Plan::Aggregate { input, keys, aggs, sets, states, written } => {
             let input = Plan::Filter { input, predicate: with(&e, &keys) };
-            Plan::Aggregate { input: input.into(), keys, aggs, sets, states, most }
+            Plan::Aggregate { input: input.into(), keys, aggs, sets, states, written }
         }
         plan => Plan::Filter { input: plan.into(), predicate: e },
     }

@@ -47,6 +47,7 @@ impl Binder<'_> {
                 }
             };
             self.note_signed(id, &item.expr, &sel.projection);
+            self.note_shown(id, &item.expr);
             outputs.push(Output { id, name: item.name, ty: item.expr.ty });
         }
         let listed = exprs.len();
