@@ -145,13 +145,12 @@ impl Writer for Template {
     fn end(&mut self, s: &Summary, out: &mut Vec<u8>) -> Result<()> {
         for part in self.result.0.iter().skip(1) {
             out.extend_from_slice(&part.before);
+            let missing = || invalid(format!("Cannot print {} for this request", part.name));
             let one = |block: &Option<Block>, row: usize, out: &mut Vec<u8>| {
-                let missing = || invalid(format!("Cannot print {} for this request", part.name));
                 let block = block.as_ref().filter(|b| row < b.rows).ok_or_else(missing)?;
                 self.write(&printers(block, &self.options)?, row, out);
                 Ok::<_, Error>(())
             };
-            let missing = || invalid(&format!("Cannot print {} for this request", part.name));
             let counted = |rows: Option<u64>| rows.map(Value::UInt).ok_or_else(missing);
             let number = match part.name.as_str() {
                 "totals" => {

@@ -8,7 +8,7 @@ use crate::exec::{QueryEnv, TableRows};
 use crate::insert::nested_of;
 use crate::sql::ast::{Expr, ExprKind, FunctionCall, Literal, TableExprKind};
 use crate::sql::expression_of;
-use crate::sql::rewrite::{each_expression, each_table, first_table, is_membership};
+use crate::sql::rewrite::{columns_read, each_expression, each_table, first_table, is_membership, is_within};
 use crate::sql::walk::for_each_child;
 use olly_types::catalog::SHARED_DATABASE;
 use olly_types::error::tried;
@@ -72,16 +72,22 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
     let is_new = |c: &ColumnDef| *c.name == *column && table.column(c.id).is_none_or(|old| old.name != c.name);
     let mut next = next.clone();
     next.columns = next.columns.iter().filter(|c| !is_new(c)).cloned().collect();
-    // It stays as one that cannot be read: its name would come to mean the column of a joined table. Not the array of a Nested,
-    // which ARRAY JOIN of the whole takes along unasked.
-    next.columns.extend(table.column_named(column).filter(|c| nested_of(c).is_none()).map(|c| ColumnDef {
+    // For a view that names it, it stays as one that cannot be read: its name would come to mean the column of a joined table. Not the
+    // array of a Nested, which ARRAY JOIN of the whole takes along unasked.
+    let mut barred = next.clone();
+    barred.columns.extend(table.column_named(column).filter(|c| nested_of(c).is_none()).map(|c| ColumnDef {
         default_kind: DefaultKind::Alias,
         default: Some("`a dropped column`".to_string()),
         ..ColumnDef::plain(c.id.0, &c.name, c.ty.clone())
     }));
     for v in env.shared.catalog.views_of(&table.database, &table.name) {
         let Some(before) = tried(binds(env, &v, table))? else { continue };
-        let misses = match binds(env, &v, &next) {
+        let mut is_named = false;
+        each_expression(&mut query_of(&v)?, &mut |e| {
+            is_named |=
+                matches!(e.kind, ExprKind::Identifier(_)) && columns_read(e).iter().any(|own| is_within(own, column));
+        });
+        let misses = match binds(env, &v, if is_named { &barred } else { &next }) {
             Ok(after) => before.iter().any(|name| name == column && !after.contains(name)),
             Err(e) if e.is_cut_short() => return Err(e),
             Err(e) => e.code == Code::UnknownIdentifier,

@@ -45,23 +45,26 @@ pub(super) fn without_left_out(
     if error.is_cut_short() || see_other_rows(std::slice::from_ref(predicate)) {
         return Err(to_df(error));
     }
-    let mut left = BooleanBuffer::new_set(batch.num_rows());
+    // Each is asked of what those before it have left, as these may be its guards.
+    let mut left = batch.clone();
     let mut of_failed = HashSet::new();
     // A random one would be drawn twice.
     for condition in conditions_of(predicate).into_iter().filter(|e| !has_part(e, |own| !own.deterministic())) {
         let columns = collect_columns(condition);
         // Conditions on the same columns keep their order in ClickHouse too, unless these are keys.
-        let is_ahead = columns.iter().any(|c| keys.contains(&c.index()) || !of_failed.contains(c));
-        match value(condition, batch)? {
-            Some(holds) if is_ahead => left = &left & as_boolean_array(&holds)?.values(),
-            Some(_) => {}
+        let is_ahead =
+            columns.is_empty() || columns.iter().any(|c| keys.contains(&c.index()) || !of_failed.contains(c));
+        let stays = match value(condition, &left)? {
+            Some(holds) if is_ahead => as_boolean_array(&holds)?.clone(),
+            Some(_) => continue,
             None => {
-                left = &left & &by_parts(condition, batch, context)?;
                 of_failed.extend(columns);
+                BooleanArray::new(by_parts(condition, &left, context)?, None)
             }
-        }
+        };
+        left = filter_record_batch(&left, &stays)?;
     }
-    Ok(filter_record_batch(batch, &BooleanArray::new(left, None))?)
+    Ok(left)
 }
 
 /// None where it fails.

@@ -271,7 +271,7 @@ impl Expr {
         yes
     }
     /// Whether this is a call of a function of the rows' order (`runningDifference`, `neighbor`).
-    fn is_of_order(&self) -> bool {
+    pub(crate) fn is_of_order(&self) -> bool {
         matches!(&self.kind, ExprKind::Call { function, .. } if function.depends_on_order)
     }
     /// Whether this is a call of the function of this name.

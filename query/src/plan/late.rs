@@ -6,7 +6,7 @@
 //! dropped with all other such columns.
 
 use super::{Col, ColId, Plan};
-use crate::expr::{Expr, certain_arguments, may_fail};
+use crate::expr::{Expr, certain_arguments, fails_itself, may_fail};
 use std::collections::{BTreeMap, HashMap};
 
 /// Branches in which one value is computed, at most: a row may get to them all.
@@ -53,12 +53,29 @@ fn into_branches(plan: &mut Plan) -> bool {
     // Conditions go below the subquery's list one by one, and guard each other there.
     let roots = exprs.iter().flat_map(|e| if is_filter { e.operands("and") } else { vec![&**e] });
     roots.for_each(|e| count_branches(e, false, &mut branches));
-    let wanted = branches.into_iter().filter(|(_, n)| *n <= MOST_BRANCHES).map(|(id, _)| id).collect();
-    let values = inputs.pop().map(|input| taken(input, wanted)).unwrap_or_default();
+    let wanted = branches.iter().filter(|(_, n)| **n <= MOST_BRANCHES).map(|(id, _)| *id).collect();
+    let mut values = inputs.pop().map(|input| taken(input, wanted)).unwrap_or_default();
+    drop_repeated(&mut values, &branches);
     if !values.is_empty() {
         exprs.into_iter().for_each(|e| *e = with_values(e, &values));
     }
     !values.is_empty()
+}
+
+/// Leaves out the values with a dear part that too many branches would compute: the subquery's list does so once for all its columns.
+fn drop_repeated(values: &mut HashMap<ColId, Expr>, branches: &BTreeMap<ColId, usize>) {
+    let dear_parts = |value: &Expr| {
+        let mut keys = Vec::new();
+        value.visit(&mut |e| keys.extend((fails_itself(e) && !e.columns().is_empty()).then(|| e.key())));
+        keys
+    };
+    let mut uses: HashMap<String, usize> = HashMap::new();
+    for (id, count) in branches {
+        for key in values.get(id).map(dear_parts).unwrap_or_default() {
+            *uses.entry(key).or_default() += count;
+        }
+    }
+    values.retain(|_, value| dear_parts(value).iter().all(|key| uses.get(key).is_none_or(|n| *n <= MOST_BRANCHES)));
 }
 
 /// For each column in how many branches it is read; `usize::MAX` where it is read elsewhere.
@@ -68,8 +85,11 @@ fn count_branches(e: &Expr, is_in_branch: bool, counts: &mut BTreeMap<ColId, usi
             let count = counts.entry(id).or_default();
             *count = if is_in_branch { count.saturating_add(1) } else { usize::MAX };
         }
-        // A lambda would compute it for each item, and a call that catches errors would catch its own.
-        (None, 0) => counts.extend(e.columns().into_iter().map(|id| (id, usize::MAX))),
+        // A lambda would compute it for each item, and a call that catches errors would catch its own. A function of the rows'
+        // order would see only those that take the branch.
+        (None, certain) if certain == 0 || e.is_of_order() => {
+            counts.extend(e.columns().into_iter().map(|id| (id, usize::MAX)));
+        }
         (None, certain) => {
             for (i, child) in e.children().iter().enumerate() {
                 count_branches(child, is_in_branch || i >= certain, counts);

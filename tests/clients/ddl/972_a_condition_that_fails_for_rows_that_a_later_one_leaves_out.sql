@@ -10,6 +10,10 @@ SELECT count() FROM t WHERE toInt32(a['status']) >= 500 AND (lower(service) = 'a
 SELECT service FROM t WHERE toInt32(a['status']) >= 500 AND lower(service) = 'api' OR toInt32(a['status']) = 404 AND lower(service) = 'cart' ORDER BY ts DESC LIMIT 5;
 SELECT count() FROM t WHERE toInt32(a['status']) >= 500 AND rand() >= 0 AND lower(service) != 'old';
 SELECT count() FROM t WHERE toInt32(a['status']) >= 500 AND nullIf(ts, ts - 1) > '2024-01-01 00:00:00' AND lower(service) > 'c' AND lower(service) < 'd';
+SELECT count() FROM t WHERE toInt32(a['status']) >= 500 AND NULL;
+SELECT count() FROM t WHERE toInt32(a['status']) >= 500 AND (SELECT max(number) FROM numbers(0) GROUP BY number) > 1;
+-- A condition keeps its guard meanwhile.
+SELECT count() FROM t WHERE level != 3 AND length(range(if(level = 3, 400000000, 1))) > 0 AND toInt32(a['status']) >= 500 AND lower(service) != 'old' SETTINGS max_memory_usage = 100000000;
 -- The same by the plans of large tables.
 SELECT service FROM t WHERE toInt32(a['status']) >= 400 AND lower(service) != 'old' ORDER BY ts DESC LIMIT 5 SETTINGS merge_tree_min_rows_for_concurrent_read = 0;
 SELECT count() FROM t JOIN numbers(5) AS n ON level = number WHERE toInt32(a['status']) >= 400 AND lower(service) != 'old' SETTINGS merge_tree_min_rows_for_concurrent_read = 0;

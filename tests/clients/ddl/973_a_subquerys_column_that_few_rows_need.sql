@@ -24,5 +24,11 @@ SELECT status FROM parsed ORDER BY id LIMIT 2;
 SELECT id FROM parsed ORDER BY status DESC LIMIT 2;
 SELECT if(n > 0, mean, 0), mean FROM parsed;
 SELECT if(n < 3, mean, 0) FROM parsed;
+-- A call that columns share is not made anew for many branches.
+SELECT if(n > 0, x, 0), if(n > 0, y, 0) FROM (SELECT n, mean + 1 AS x, mean + 2 AS y FROM parsed) ORDER BY ALL;
+-- ours: Division by zero
+SELECT if(n > 0, w, 0), if(n > 0, x, 0), if(n > 0, y, 0), if(n > 0, z, 0) FROM (SELECT n, mean AS w, mean + 1 AS x, mean + 2 AS y, mean + 3 AS z FROM parsed);
+-- A function of the rows' order sees all rows.
+SELECT id, if(n != 2, runningDifference(x), 0), if(n != 2, neighbor(x, 1), 0) FROM (SELECT id, n, round(total / 3) AS x FROM t ORDER BY id) SETTINGS allow_deprecated_error_prone_window_functions = 1;
 -- A random value is drawn once.
 SELECT countIf(if(number % 2, x, y) != y) FROM (SELECT number, x, x AS y FROM (SELECT number, toString(rand(number)) AS x FROM numbers(100)));

@@ -14,3 +14,10 @@ ALTER TABLE a DROP COLUMN item;
 ALTER TABLE a DROP COLUMN n.y;
 INSERT INTO a (k, shown) VALUES (1, 2);
 SELECT * FROM joins;
+-- Nor is one that a pattern takes along for nobody.
+CREATE TABLE c (k UInt8, k1 UInt8, k2 UInt8) ENGINE = MergeTree ORDER BY k;
+CREATE MATERIALIZED VIEW matched ENGINE = Memory AS SELECT k FROM (SELECT COLUMNS('^k') FROM c);
+CREATE MATERIALIZED VIEW starred ENGINE = Memory AS SELECT k FROM (SELECT * FROM c) SETTINGS asterisk_include_alias_columns = 1;
+ALTER TABLE c DROP COLUMN k1;
+INSERT INTO c VALUES (1, 2);
+SELECT * FROM matched, starred;

@@ -13,6 +13,8 @@ SELECT * FROM loop(loop(numbers(2))) LIMIT 3;
 SELECT * FROM loop(numbers()) LIMIT 3;
 SELECT * FROM loop(view(SELECT * FROM system.numbers LIMIT 2)) LIMIT 3;
 SELECT * FROM loop(view(SELECT [1, 2] AS a, 'x' AS b)) LIMIT 2;
+SELECT * FROM loop(view(SELECT i, i AS again FROM t)) LIMIT 2;
+SELECT * FROM loop(view(SELECT i, i FROM t)) LIMIT 2;
 DESCRIBE loop(t);
 CREATE VIEW v AS SELECT i FROM loop(ddl.t) LIMIT 19, 2;
 SELECT * FROM v;

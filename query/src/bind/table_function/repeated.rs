@@ -10,6 +10,7 @@ use crate::plan::{Col, Made, Plan};
 use crate::sql::ast::{self, ExprKind};
 use crate::sql::display::{format_expr, quote_ident};
 use olly_types::{Code, Error, Result};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -29,6 +30,11 @@ impl Binder<'_> {
         }
         if bound.plan.any(is_endless) && !is_small(self.env, &bound.plan) {
             return Err(Error::unsupported("table function loop over rows without end"));
+        }
+        let mut names = BTreeSet::new();
+        if let Some(twice) = bound.columns.iter().find(|c| !names.insert(&c.name)) {
+            let text = format!("Cannot add column {}: column with this name already exists", twice.name);
+            return Err(Error::new(Code::IllegalColumn, text));
         }
         let columns: Vec<Col> = bound.columns.iter().map(|c| Col { id: c.id, ty: c.ty.clone() }).collect();
         let rows = match self.made_now(&bound.plan, &columns)? {
