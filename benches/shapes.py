@@ -102,6 +102,17 @@ SHAPES = {
     "groups on disk": "SELECT s, sum(u) FROM {f} GROUP BY s SETTINGS max_bytes_before_external_group_by = 20000000 FORMAT Null",
     "words and phrases": "SELECT countIf(hasAllTokens(s, '77 took')), countIf(hasAnyTokens(s, ['PUT', '77'])), countIf(hasPhrase(s, 'user 12345')) FROM {f}",
     "OR of words": f"SELECT count() FROM {{f}} WHERE {WORDS}",
+    "OR of words in any case": f"SELECT count() FROM {{f}} WHERE {WORDS.replace('LIKE', 'ILIKE')}",
+    "a word in any case": "SELECT countIf(hasTokenCaseInsensitive(s, 'get')), sum(positionCaseInsensitive(s, 'TOOK')) FROM {f}",
+    "values at a path": "SELECT sum(cityHash64(JSON_VALUE(j, '$.path'), JSON_QUERY(j, '$.status'))) FROM {f}",
+    "distinct elements counted": "SELECT sum(arrayUniq(a)), sum(arrayUniq(splitByChar(' ', s))) FROM {f}",
+    "elements but some": f"SELECT sum(length(arrayExcept(counts, arrayMap(x -> x * 2, counts)))) FROM {HISTOGRAMS}",
+    "durations in words": "SELECT sum(cityHash64(formatReadableTimeDelta(u))) FROM {f}",
+    "the last text of each user": "SELECT sum(cityHash64(last)) FROM (SELECT argMax(s, t64) AS last FROM {f} GROUP BY u)",
+    "the spans of traces": "SELECT sum(cityHash64(*)) FROM (SELECT hex(sipHash128(u)) AS trace, argMin(k, t64), min(t64), count() FROM {f} GROUP BY trace)",
+    "arrays gathered": "SELECT sum(arraySum(all)) FROM (SELECT groupArrayArray(a) AS all FROM {f} GROUP BY k)",
+    "differences of buckets": f"SELECT sum(arraySum(arrayDifference(counts))) FROM {HISTOGRAMS}",
+    "a moving average": "SELECT round(sum(mean)) FROM (SELECT avg(f) OVER (PARTITION BY k ORDER BY id ROWS 10 PRECEDING) AS mean FROM {f})",
     "OR of numbers": f"SELECT count() FROM {{f}} WHERE {NUMBERS}",
 }
 

@@ -33,6 +33,24 @@ fn what_a_join_keeps_is_held() {
 }
 
 #[test]
+fn a_few_rows_keep_only_their_partners_of_a_large_table() {
+    let db = Db::new();
+    let wide = "(SELECT number, concat(toString(number), repeat('x', 300)) AS s FROM numbers(200000)) AS b";
+    for (left, code) in [
+        ("numbers(10)", 0),
+        ("(SELECT number FROM numbers(1000000) ORDER BY number % 1000, number LIMIT 10)", 0),
+        // More than the plan expects.
+        ("(SELECT arrayJoin(range(number * 100, number * 100 + 100)) AS number FROM numbers(2000))", 241),
+    ] {
+        let on = "ON a.number = b.number SETTINGS max_memory_usage = 30000000";
+        for join in ["ANY LEFT", "ANY INNER", "SEMI LEFT"] {
+            let sql = format!("SELECT max(b.s) FROM {left} AS a {join} JOIN {wide} {on}");
+            assert_eq!(db.code(&sql), code, "{sql}: {:?}", db.rows(&sql).err());
+        }
+    }
+}
+
+#[test]
 fn wide_values_are_asked_for_before_they_are_copied_or_made() {
     let db = Db::new();
     // An array of 800 KB for each row that meets it, and texts of up to a terabyte.

@@ -150,7 +150,7 @@ def test_a_join_with_one_partner_keeps_the_keys_of_dictionaries(own):
     """With a view of its text for each element the table would take 380 MB. It is the query's limit that counts here, not the node's."""
     server = own("--memory", "1GiB").start()
     kept = "SELECT number, CAST(arrayMap(i -> toString(i), range(120)), 'Array(LowCardinality(String))') AS tags FROM numbers(200000)"
-    sql = f"SELECT countIf(tags[120] = '119') FROM numbers(1000) a ANY LEFT JOIN ({kept}) b ON a.number * 7 = b.number"
+    sql = f"SELECT countIf(tags[120] = '119') FROM numbers(200000) a ANY LEFT JOIN ({kept}) b ON a.number * 200 = b.number"
     assert server.query(sql, max_memory_usage=LIMIT_MIB * MIB) == "1000\n"
 
 

@@ -12,7 +12,7 @@ use std::sync::Arc;
 const BLOCK: usize = 1 << 20;
 
 /// The longest text that stands in its view.
-pub(crate) const SHORT: usize = 12;
+pub const SHORT: usize = 12;
 
 /// The view of a text that begins at `offset` of a buffer.
 #[inline(always)]

@@ -1,15 +1,17 @@
 //! States that keep one value: min, max, any, anyLast, argMin, argMax.
 
+use super::encoded::{Builder, put_row};
 use super::groups::value_heap;
 use super::{States, take_first};
 use crate::expr::internal;
-use crate::expr::metered::array_of;
+use crate::expr::metered::{array_of, hold_fixed};
 use crate::func::num::{Native, array, borrowed};
-use crate::state::{Reader, put_bytes, put_value, take_value};
+use crate::state::{Reader, put_bytes, put_value, take_encoded, take_value};
 use arrow::array::{Array, ArrayRef, AsArray, make_comparator};
 use arrow::compute::SortOptions;
 use olly_types::value::value_at;
 use olly_types::{Result, Type, Value};
+use smallvec::SmallVec;
 use std::cmp::Ordering;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -390,8 +392,16 @@ struct ByNumber {
     turn: u64,
     /// The greatest of these for each group, and the row of the batch whose value it is yet to take.
     best: Vec<(Option<u64>, Option<u32>)>,
-    values: Vec<Value>,
+    /// As states have them, so that one takes the room of the one before, and is saved and merged as it is.
+    values: Vec<Encoded>,
     heap: usize,
+}
+
+/// A number or a short text needs no allocation.
+type Encoded = SmallVec<[u8; 23]>;
+
+fn spilled(value: &Encoded) -> usize {
+    if value.spilled() { value.capacity() } else { 0 }
 }
 
 impl ByNumber {
@@ -403,13 +413,21 @@ impl ByNumber {
     fn grow(&mut self, total: usize) {
         if total > self.best.len() {
             self.best.resize(total, (None, None));
-            self.values.resize(total, Value::Null);
+            self.values.resize(total, Encoded::new());
         }
     }
-    fn take(&mut self, group: usize, value: Value) {
-        let new = value_heap(&value);
-        let old = value_heap(&std::mem::replace(&mut self.values[group], value));
-        self.heap = self.heap + new - old;
+    fn take(&mut self, group: usize, value: &[u8]) {
+        let kept = &mut self.values[group];
+        self.heap -= spilled(kept);
+        // Texts of one column are of about one length: an eighth more is room for most of those that follow.
+        if value.len() > kept.capacity() {
+            *kept = Encoded::with_capacity(value.len() + value.len() / 8);
+        } else if value.len() < spilled(kept) / 2 {
+            *kept = Encoded::with_capacity(value.len());
+        }
+        kept.clear();
+        kept.extend_from_slice(value);
+        self.heap += spilled(kept);
     }
 }
 
@@ -426,19 +444,19 @@ impl States for ByNumber {
                 }
             }
         }
+        let mut value = Vec::new();
         for g in changed {
             if let Some(row) = self.best[g as usize].1.take() {
-                let value = value_at(&args[0], row as usize, &self.value)?;
-                self.take(g as usize, value);
+                value.clear();
+                put_row(&mut value, &args[0], row as usize, &self.value)?;
+                self.take(g as usize, &value);
             }
         }
         Ok(())
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
         if let (Some((Some(best), _)), Some(value)) = (self.best.get(group), self.values.get(group)) {
-            let mut inner = Vec::new();
-            put_value(&mut inner, value);
-            put_bytes(out, &inner);
+            put_bytes(out, value);
             let by = best ^ self.turn;
             put_value(out, &if self.signed { Value::Int(by as i64) } else { Value::UInt(by) });
         }
@@ -450,7 +468,7 @@ impl States for ByNumber {
             return Ok(());
         }
         let mut r = Reader(state);
-        let value = take_value(&mut Reader(r.bytes()?))?;
+        let value = take_encoded(&mut Reader(r.bytes()?))?;
         let by = Some(take_value(&mut r)?.as_i128().unwrap_or_default() as u64 ^ self.turn);
         if self.best[group].0 < by {
             self.best[group].0 = by;
@@ -460,18 +478,22 @@ impl States for ByNumber {
     }
     fn finish(&mut self, from: usize, to: usize) -> Result<ArrayRef> {
         self.grow(to);
-        let none = Value::default_of(&self.value);
-        let groups = self.best[from..to].iter().zip(&self.values[from..to]);
-        let values = groups.map(|((best, _), value)| best.map_or(&none, |_| value).clone());
-        array_of(&values.collect::<Vec<Value>>(), &self.value)
+        // A default may be wider than any state.
+        hold_fixed(to - from, &self.value)?;
+        let (mut none, mut column) = (Vec::new(), Builder::new(&self.value, to - from)?);
+        put_value(&mut none, &Value::default_of(&self.value));
+        for value in &self.values[from..to] {
+            column.take(&mut Reader(if value.is_empty() { &none } else { value }))?;
+        }
+        column.finish()
     }
     fn drop_first(&mut self, n: usize) {
         take_first(&mut self.best, n);
-        let gone: usize = take_first(&mut self.values, n).iter().map(value_heap).sum();
+        let gone: usize = take_first(&mut self.values, n).iter().map(spilled).sum();
         self.heap -= gone;
     }
     fn bytes(&self) -> usize {
-        let each = size_of::<(Option<u64>, Option<u32>)>() + size_of::<Value>();
+        let each = size_of::<(Option<u64>, Option<u32>)>() + size_of::<Encoded>();
         self.best.capacity().max(self.values.capacity()) * each + self.heap
     }
 }

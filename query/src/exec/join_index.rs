@@ -247,6 +247,11 @@ impl Index {
         numbers
     }
 
+    /// Whether one of [`Index::numbers`] is that of a key that was added.
+    pub(super) fn is_known(number: u32) -> bool {
+        number != UNKNOWN
+    }
+
     /// Where the rows of a key are.
     #[inline]
     pub(super) fn places_of(&self, number: u32) -> Range<usize> {

@@ -32,6 +32,8 @@ use std::sync::Arc;
 pub(super) struct Work {
     pub kind: Join,
     pub by: Vec<Lookup>,
+    /// Whether the left side is expected to have few rows, and the right one many.
+    pub is_lopsided: bool,
     pub schema: SchemaRef,
 }
 
@@ -46,7 +48,7 @@ pub(super) struct Lookup {
 
 impl Lookup {
     /// The keys of a batch of one side, and which rows have all of them: NULL has no partner.
-    fn keys(&self, batch: &RecordBatch, side: usize) -> (Vec<ArrayRef>, Vec<bool>) {
+    pub(super) fn keys(&self, batch: &RecordBatch, side: usize) -> (Vec<ArrayRef>, Vec<bool>) {
         let keys: Vec<ArrayRef> = self.on.iter().map(|places| Arc::clone(batch.column(places[side]))).collect();
         let compared = self.compared.iter().map(|own| batch.column([own.left, own.right][side]));
         let mut complete = vec![true; batch.num_rows()];
@@ -68,6 +70,11 @@ impl Work {
     /// Whether several threads may join rows of the left, each by itself.
     pub(super) fn is_parallel(&self) -> bool {
         self.kind.is_rowwise()[0]
+    }
+
+    /// Whether the left side is read first, to tell which rows of the right are needed ([`super::join_sought`]).
+    pub(super) fn begins_left(&self) -> bool {
+        self.is_lopsided && self.kind != Join::Full && self.by.iter().all(|lookup| !lookup.on.is_empty())
     }
 
     /// Whether it matters that a kept row was a partner before: of anybody, or of the same row by another alternative.
@@ -100,8 +107,8 @@ struct Keys {
 }
 
 /// Places in [`Lookup::on`].
-const LEFT: usize = 0;
-const RIGHT: usize = 1;
+pub(super) const LEFT: usize = 0;
+pub(super) const RIGHT: usize = 1;
 
 /// The right side.
 pub(super) struct Table {
@@ -448,6 +455,6 @@ fn repeated(column: &ArrayRef, places: &UInt32Array, held: &mut Reservation) -> 
 const PAIRS: usize = 8192;
 
 /// Holds what copies take before they are made: a wide value is copied for each row that it meets.
-fn room(held: &mut Reservation, bytes: usize) -> DfResult<()> {
+pub(super) fn room(held: &mut Reservation, bytes: usize) -> DfResult<()> {
     held.grow(bytes as u64).map_err(|e| to_df(e.into()))
 }

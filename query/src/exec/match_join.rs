@@ -4,6 +4,7 @@
 
 use super::QueryEnv;
 use super::awaited::{Awaited, for_partition};
+use super::join_sought::narrowed;
 use super::join_table::{Joining, Lookup, Place, Table, Work};
 use super::node::{Env, without_expressions};
 use crate::plan::udf::ExprUdf;
@@ -17,7 +18,8 @@ use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, Distribution, ExecutionPlan, ExecutionPlanProperties, Partitioning, PlanProperties,
     SendableRecordBatchStream,
 };
-use futures::TryStreamExt;
+use futures::future::BoxFuture;
+use futures::{FutureExt, TryStreamExt};
 use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -29,6 +31,8 @@ pub struct MatchJoin {
     right: LogicalPlan,
     kind: Join,
     by: Vec<Named>,
+    /// As [`Work::is_lopsided`].
+    is_lopsided: bool,
     schema: DFSchemaRef,
 }
 
@@ -43,7 +47,13 @@ pub struct Named {
 }
 
 impl MatchJoin {
-    pub fn new(left: LogicalPlan, right: LogicalPlan, kind: Join, by: Vec<Named>) -> DfResult<MatchJoin> {
+    pub fn new(
+        left: LogicalPlan,
+        right: LogicalPlan,
+        kind: Join,
+        by: Vec<Named>,
+        is_lopsided: bool,
+    ) -> DfResult<MatchJoin> {
         let mut fields = Vec::new();
         for (side, may_lack) in [(&left, kind == Join::Full), (&right, kind.keeps_left())] {
             fields.extend(side.schema().iter().map(|(table, f)| {
@@ -52,7 +62,7 @@ impl MatchJoin {
             }));
         }
         let schema = Arc::new(DFSchema::new_with_metadata(fields, HashMap::new())?);
-        Ok(MatchJoin { left, right, kind, by, schema })
+        Ok(MatchJoin { left, right, kind, by, is_lopsided, schema })
     }
 
     pub(super) fn physical(
@@ -76,7 +86,7 @@ impl MatchJoin {
             Ok(Lookup { on, compared, condition })
         };
         let by = self.by.iter().map(lookup).collect::<DfResult<_>>()?;
-        let work = Work { kind: self.kind, by, schema: Arc::clone(self.schema.inner()) };
+        let work = Work { kind: self.kind, by, is_lopsided: self.is_lopsided, schema: Arc::clone(self.schema.inner()) };
         let inputs = [Arc::clone(left), Arc::clone(right)];
         Ok(Arc::new(MatchJoinExec::new(inputs, Arc::new(work), Env(Arc::clone(env)))))
     }
@@ -114,7 +124,7 @@ impl UserDefinedLogicalNodeCore for MatchJoin {
         let (Some(right), Some(left), true) = (inputs.pop(), inputs.pop(), inputs.is_empty()) else {
             return Err(DataFusionError::Internal("a join has two inputs".into()));
         };
-        MatchJoin::new(left, right, self.kind, self.by.clone())
+        MatchJoin::new(left, right, self.kind, self.by.clone(), self.is_lopsided)
     }
     fn necessary_children_exprs(&self, output: &[usize]) -> Option<Vec<Vec<usize>>> {
         let (left, right) = (self.left.schema(), self.right.schema());
@@ -159,11 +169,24 @@ impl MatchJoinExec {
         MatchJoinExec { inputs, work, env, properties: Arc::new(properties), kept: Mutex::default() }
     }
 
-    /// The right side for one more partition of the left.
-    fn table(&self, context: Arc<TaskContext>) -> DfResult<Awaited<Table>> {
-        let table = |right| Table::of(right, Arc::clone(&self.work), Arc::clone(&self.env.0));
-        let read = || self.inputs[1].execute(0, context).map(table);
-        for_partition(&self.kept, self.properties.partitioning.partition_count(), read)
+    /// The join of one more partition of the left, once the right side is read.
+    fn begun(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<BoxFuture<'static, DfResult<Joining>>> {
+        let (work, env) = (Arc::clone(&self.work), Arc::clone(&self.env.0));
+        let left = self.inputs[0].execute(partition, Arc::clone(&context))?;
+        let (right, partitions) =
+            (|| self.inputs[1].execute(0, context), self.properties.partitioning.partition_count());
+        if work.begins_left() && partitions == 1 {
+            let sides = [left, right()?];
+            let begun = async move {
+                let [left, right] = narrowed(sides, Arc::clone(&work), &env).await?;
+                let table = Table::of(right, Arc::clone(&work), Arc::clone(&env)).await?;
+                Joining::begin(left, Arc::new(table), work, env)
+            };
+            return Ok(begun.boxed());
+        }
+        let read = || right().map(|right| Table::of(right, Arc::clone(&work), Arc::clone(&env)));
+        let table = for_partition(&self.kept, partitions, read)?;
+        Ok(async move { Joining::begin(left, table.await.map_err(DataFusionError::Shared)?, work, env) }.boxed())
     }
 
     /// The place of one of its columns in the left side, where what a row of that gets does not depend on the others.
@@ -207,9 +230,7 @@ impl ExecutionPlan for MatchJoinExec {
         Ok(Arc::new(MatchJoinExec::new(inputs, Arc::clone(&self.work), self.env.clone())))
     }
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
-        let left = self.inputs[0].execute(partition, Arc::clone(&context))?;
-        let (table, work, env) = (self.table(context)?, Arc::clone(&self.work), Arc::clone(&self.env.0));
-        let begun = async move { Joining::begin(left, table.await.map_err(DataFusionError::Shared)?, work, env) };
+        let begun = self.begun(partition, context)?;
         let step = |mut join: Joining| async move { Ok(join.next().await?.map(|batch| (batch, join))) };
         let joined = futures::stream::once(begun).map_ok(move |join| futures::stream::try_unfold(join, step));
         Ok(Box::pin(RecordBatchStreamAdapter::new(Arc::clone(&self.work.schema), joined.try_flatten())))

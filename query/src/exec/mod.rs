@@ -32,6 +32,7 @@ mod join_index;
 mod join_order;
 mod join_room;
 mod join_sorted;
+mod join_sought;
 mod join_table;
 mod keep_sorts;
 mod kept_side;

@@ -17,6 +17,15 @@ pub fn is_small(env: &QueryEnv, plan: &Plan) -> bool {
     read(env, plan, true).is_some_and(|rows| rows <= few_rows(env))
 }
 
+/// Whether a plan reads so few rows, or ends with a LIMIT of so few.
+pub(crate) fn gives_few(env: &QueryEnv, plan: &Plan) -> bool {
+    match plan {
+        Plan::Limit { fetch: Some(rows), .. } if *rows as u64 <= few_rows(env) => true,
+        Plan::Filter { input, .. } | Plan::Project { input, .. } | Plan::Extend { input, .. } => gives_few(env, input),
+        _ => is_small(env, plan),
+    }
+}
+
 /// How many rows a plan reads at most, where that is known. `limited`: of what has no known end, as many as its limit takes.
 pub(super) fn read(env: &QueryEnv, plan: &Plan, limited: bool) -> Option<u64> {
     match plan {

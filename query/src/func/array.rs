@@ -106,12 +106,21 @@ pub(super) fn choose<I: IntoIterator<Item = u32>>(
     ty: &Type,
     mut f: impl FnMut(u32, u32, usize) -> Result<I>,
 ) -> Result<ArrayRef> {
+    choose_into(list, ty, |start, end, row, chosen| f(start, end, row).map(|own| chosen.extend(own)))
+}
+
+/// The same for an `f` that appends the places of a row's items to those of the rows before.
+pub(super) fn choose_into(
+    list: &ListArray,
+    ty: &Type,
+    mut f: impl FnMut(u32, u32, usize, &mut Vec<u32>) -> Result<()>,
+) -> Result<ArrayRef> {
     let mut indices: Vec<u32> = Vec::new();
     let mut lengths = Vec::with_capacity(list.len());
     for row in 0..list.len() {
         let (start, end) = bounds(list, row);
         let before = indices.len();
-        indices.extend(f(start, end, row)?);
+        f(start, end, row, &mut indices)?;
         lengths.push(indices.len() - before);
     }
     let items = metered::take(list.values(), &UInt32Array::from(indices)).map_err(internal)?;

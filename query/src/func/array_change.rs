@@ -1,10 +1,10 @@
 //! Arrays joined, cut, filled up, and without doubles.
 
-use super::array::{BASE, bounds, choose, item, keys, list_of, lists, same_array};
+use super::array::{BASE, bounds, choose, choose_into, item, list_of, lists, same_array};
 use super::array_lambda::{HIGHER, applied};
 use super::coerce::coerce_in;
 use super::num::*;
-use super::seen::Seen;
+use super::seen::{Items, Key, Seen};
 use super::{Arg, Call, Function};
 use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
@@ -190,17 +190,16 @@ pub(super) fn concat(call: &Call<'_>) -> Result<ArrayRef> {
 
 fn distinct(call: &Call<'_>) -> Result<ArrayRef> {
     let list = list_of(call, 0)?;
-    let rows = keys(list.values())?;
-    let (mut seen, nulls) = (Seen::of(&rows), list.values().nulls());
-    let chosen = choose(&list, &call.types[0], |s, e, _| {
-        let mut chosen = Vec::with_capacity((e - s).min(64) as usize);
+    let items = Items::of(list.values())?;
+    let mut seen = Seen::of(&items);
+    let chosen = choose_into(&list, &call.types[0], |s, e, _, chosen| {
         seen.clear();
         for i in s..e {
-            if nulls.is_none_or(|nulls| nulls.is_valid(i as usize)) && seen.first(i)? {
+            if items.key(i) != Key::Null && seen.first(i)? {
                 chosen.push(i);
             }
         }
-        Ok(chosen)
+        Ok(())
     })?;
     super::coerce::coerce(&chosen, &call.types[0], call.result)
 }
@@ -227,10 +226,8 @@ fn compact(call: &Call<'_>) -> Result<ArrayRef> {
     // ClickHouse compares bare floats of the items' own type by their bits, and all else as it sorts.
     let is_bare = by.data_type().is_floating() && !ty.is_nullable() && item(call.result, "arrayCompact")? == ty;
     let by = if is_bare { by } else { make_array(one_zero(by.to_data())?) };
-    let rows = &keys(&by)?;
-    choose(&list, call.result, |s, e, _| {
-        Ok((s..e).filter(move |i| *i == s || rows.row(*i as usize) != rows.row(*i as usize - 1)))
-    })
+    let items = &Items::of(&by)?;
+    choose(&list, call.result, |s, e, _| Ok((s..e).filter(move |i| *i == s || items.key(*i) != items.key(*i - 1))))
 }
 
 fn slice(call: &Call<'_>) -> Result<ArrayRef> {

@@ -1,19 +1,17 @@
 //! arrayIntersect: what all arrays have, in the narrowest of their types.
 
-use super::array::{bounds, choose, item, keys, list_of, lists};
+use super::array::{bounds, choose_into, item, list_of, lists};
 use super::cast::{OnError, convert};
 use super::conversion_cast::accurate_values;
 use super::num::illegal;
-use super::seen::KEPT;
+use super::seen::{Items, Seen};
 use super::wide::shape;
 use super::{Arg, Call, EvalContext};
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, AsArray, ListArray};
 use arrow::buffer::NullBuffer;
 use arrow::compute::kernels::cmp;
 use arrow::compute::nullif;
-use arrow::row::Rows;
-use hashbrown::HashMap;
 use olly_types::{Code, Error, Result, Type};
 
 /// Of the narrowest of the element types, as what all arrays have fits each of them; of nothing where one array is.
@@ -87,7 +85,7 @@ struct Side {
     list: ListArray,
     /// The type of the items of `list`.
     ty: Type,
-    keys: Rows,
+    items: Items,
     /// NULL where an integer or a time is none of the common type.
     fitting: Option<NullBuffer>,
 }
@@ -110,7 +108,7 @@ impl Side {
                     Some(given) => NullBuffer::new(own.inner() | &!given.inner()),
                     None => own,
                 });
-                return Ok(Side { list, ty, keys: keys(&values)?, fitting });
+                return Ok(Side { list, ty, items: Items::of(&values)?, fitting });
             }
             // What does not fit is an error, unless the argument itself may have NULL.
             let common = if ty.is_nullable() { common } else { common.base() };
@@ -118,14 +116,13 @@ impl Side {
             list = convert(&call.array(at)?, &from, &to, call.context, OnError::Fail)?.as_list::<i32>().clone();
             ty = common.clone();
         }
-        Ok(Side { keys: keys(list.values())?, list, ty, fitting: None })
+        Ok(Side { items: Items::of(list.values())?, list, ty, fitting: None })
     }
 
-    /// The items of a row that may be in the result, each with its key.
-    fn items(&self, row: usize) -> impl Iterator<Item = (u32, &[u8])> {
+    /// The items of a row that may be in the result.
+    fn candidates(&self, row: usize) -> impl Iterator<Item = u32> {
         let (from, to) = bounds(&self.list, row);
-        let fits = move |i: &u32| self.fitting.as_ref().is_none_or(|fitting| fitting.is_valid(*i as usize));
-        (from..to).filter(fits).map(move |i| (i, self.keys.row(i as usize).data()))
+        (from..to).filter(|i| self.fitting.as_ref().is_none_or(|fitting| fitting.is_valid(*i as usize)))
     }
 }
 
@@ -149,25 +146,26 @@ pub(super) fn intersect(call: &Call<'_>) -> Result<ArrayRef> {
     let sides = sides.collect::<Result<Vec<_>>>()?;
     let Some((first, others)) = sides.split_first() else { return Err(illegal(call.result, "arrayIntersect")) };
     let own = Type::array(first.ty.clone());
-    // Of each element of the first array, how many of the others have it, counted up to the first that lacks it.
-    let mut met: HashMap<&[u8], usize> = HashMap::new();
-    let chosen = choose(&first.list, &own, |_, _, row| {
+    let mut seen = Seen::of(&first.items);
+    // At the first place of each value in the first array: how many arrays have it, counted up to the first that lacks it.
+    let mut met: Vec<u32> = Vec::new();
+    let chosen = choose_into(&first.list, &own, |from, to, row, chosen| {
+        let place = |item: u32| (item - from) as usize;
+        seen.clear();
         met.clear();
-        met.shrink_to(KEPT);
-        for (_, key) in first.items(row) {
-            met.insert(key, 0);
+        metered::ask(place(to) * size_of::<u32>())?;
+        met.resize(place(to), 0);
+        for i in first.candidates(row) {
+            met[place(i)] = u32::from(seen.first(i)?);
         }
-        for (before, side) in others.iter().enumerate() {
-            for (_, key) in side.items(row) {
-                if let Some(count) = met.get_mut(key)
-                    && *count == before
-                {
-                    *count += 1;
-                }
+        for (before, side) in (1..).zip(others) {
+            for own in side.candidates(row).filter_map(|i| seen.find(side.items.key(i))) {
+                let count = &mut met[place(own)];
+                *count += u32::from(*count == before);
             }
         }
-        let shared = first.items(row).filter(|(_, key)| met.remove(*key) == Some(others.len()));
-        Ok(shared.map(|(i, _)| i).collect::<Vec<u32>>())
+        chosen.extend((from..to).filter(|i| met[place(*i)] as usize == sides.len()));
+        Ok(())
     })?;
     convert(&chosen, &own, call.result, call.context, OnError::Fail)
 }

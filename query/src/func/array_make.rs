@@ -7,7 +7,7 @@ use super::num::*;
 use super::{Arg, Call, Function, PlainResult};
 use crate::expr::{internal, metered};
 use crate::typing::common_type;
-use arrow::array::{Array, ArrayRef, AsArray, UInt32Array};
+use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
 use arrow::datatypes::i256;
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
@@ -296,32 +296,36 @@ fn difference_type(args: &[Arg]) -> Result<Type> {
     }
 }
 
+/// `first` for the first element of each array, and for the others what `minus` makes of each and the one before it.
+fn steps<T: Copy, R: Copy>(list: &ListArray, values: &[T], first: R, minus: impl Fn(T, T) -> R) -> Vec<R> {
+    let mut out = Vec::with_capacity(list.offsets().lengths().sum());
+    for (start, end) in (0..list.len()).map(|row| bounds(list, row)).filter(|(start, end)| start < end) {
+        out.push(first);
+        out.extend(values[start as usize..end as usize].windows(2).map(|pair| minus(pair[1], pair[0])));
+    }
+    out
+}
+
 fn difference(call: &Call<'_>) -> Result<ArrayRef> {
     let (list, values, own) = applied_plain(call)?;
-    // Each element's place with that of the one before it.
-    let rows = (0..call.rows).map(|row| bounds(&list, row));
-    let pairs = rows.flat_map(|(s, e)| (s..e).map(move |i| (i > s).then(|| (i as usize, i as usize - 1))));
     let items = match item(call.result, "arrayDifference")? {
-        Type::Float64 => {
-            let v = natives::<f64>(&values)?;
-            array(pairs.map(|pair| pair.map_or(0.0, |(i, before)| v[i] - v[before])).collect::<Vec<_>>())
-        }
+        Type::Float64 => array(steps(&list, &borrowed::<f64>(&values)?, 0.0, |a, b| a - b)),
         ty @ Type::Decimal(..) => {
-            let v = wides(&values)?;
-            let each = pairs.map(|pair| pair.map_or(Some(0), |(i, before)| v[i].checked_sub(v[before])));
-            decimal_array(each.collect::<Option<_>>().ok_or_else(overflow)?, &ty)?
+            let each = steps(&list, &wides(&values)?, Some(0), i128::checked_sub);
+            decimal_array(each.into_iter().collect::<Option<_>>().ok_or_else(overflow)?, &ty)?
         }
         ty @ Type::Wide(_) => {
-            let v = super::wide::numbers(&values, &own)?;
             // Integers wrap, decimals do not.
-            let step = |a: i256, b: i256| if ty.is_wide_integer() { Some(a.wrapping_sub(b)) } else { a.checked_sub(b) };
-            let each = pairs.map(|pair| pair.map_or(Some(i256::ZERO), |(i, before)| step(v[i], v[before])));
-            super::wide::column(each.collect::<Option<_>>().ok_or_else(overflow)?, &ty)?
+            let minus =
+                |a: i256, b: i256| if ty.is_wide_integer() { Some(a.wrapping_sub(b)) } else { a.checked_sub(b) };
+            let each = steps(&list, &super::wide::numbers(&values, &own)?, Some(i256::ZERO), minus);
+            super::wide::column(each.into_iter().collect::<Option<_>>().ok_or_else(overflow)?, &ty)?
         }
         ty => {
-            let v = natives::<i64>(&values)?;
-            let each = pairs.map(|pair| pair.map_or(0, |(i, before)| v[i].wrapping_sub(v[before])));
-            crate::with_native!(&ty, T => Ok::<ArrayRef, Error>(array(each.map(T::of_i64).collect::<Vec<T>>())))?
+            let v = borrowed::<i64>(&values)?;
+            crate::with_native!(&ty, T => {
+                Ok::<ArrayRef, Error>(array(steps(&list, &v, T::of_i64(0), |a, b| T::of_i64(a.wrapping_sub(b)))))
+            })?
         }
     };
     lists(call.result, list.offsets().lengths(), items)

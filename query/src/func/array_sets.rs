@@ -1,14 +1,13 @@
 //! Arrays against arrays, positions counted among equal elements, rotation.
 
-use super::array::{BASE, bounds, choose, flat, item, keys, list_of, lists, same_lengths};
+use super::array::{BASE, bounds, choose, flat, item, list_of, lists, same_lengths};
 use super::num::*;
-use super::seen::Seen;
+use super::seen::{Items, Seen};
 use super::{Arg, Call, Function, PlainResult};
 use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, ListArray, StructArray, UInt32Array};
 use arrow::datatypes::{Field, Fields};
-use arrow::row::Rows;
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -271,10 +270,10 @@ fn has_run(call: &Call<'_>) -> Result<ArrayRef> {
     let [(a, ta), (b, tb)] = super::array_search::compared(call, "hasSubstr")?;
     // NaN equals nothing, and has keys that do.
     let alike = ta == tb && !ta.base().is_float();
-    let (ka, kb) = if alike { (Some(keys(a.values())?), Some(keys(b.values())?)) } else { (None, None) };
+    let (ka, kb) = if alike { (Some(Items::of(a.values())?), Some(Items::of(b.values())?)) } else { (None, None) };
     let same = super::pairs::same((a.values(), &ta), (b.values(), &tb));
     let equal = |i: u32, j: u32| match (&ka, &kb) {
-        (Some(ka), Some(kb)) => Ok(ka.row(i as usize).data() == kb.row(j as usize).data()),
+        (Some(ka), Some(kb)) => Ok(ka.key(i) == kb.key(j)),
         _ => same(i as usize, j as usize),
     };
     let (mut out, mut comparisons) = (Vec::with_capacity(call.rows), meter::Comparisons::default());
@@ -300,22 +299,22 @@ fn has_run(call: &Call<'_>) -> Result<ArrayRef> {
     Ok(flags(out))
 }
 
-/// The lengths of the arguments' arrays, and a key for the elements that they have at each place.
-fn side_by_side(call: &Call<'_>) -> Result<(Vec<usize>, Rows)> {
+/// The lengths of the arguments' arrays, and as one item the elements that they have at each place.
+fn side_by_side(call: &Call<'_>) -> Result<(Vec<usize>, Items)> {
     let all = same_lengths(call, 0)?;
     let lengths = all.first().map(|first| first.offsets().lengths().collect()).unwrap_or_default();
     let items: Vec<ArrayRef> = all.iter().map(flat).collect();
     if let [only] = items.as_slice() {
-        return Ok((lengths, keys(only)?));
+        return Ok((lengths, Items::of(only)?));
     }
     let fields: Fields = items.iter().map(|own| Field::new("", own.data_type().clone(), true)).collect();
     let tuples: ArrayRef = Arc::new(StructArray::try_new(fields, items, None).map_err(internal)?);
-    Ok((lengths, keys(&tuples)?))
+    Ok((lengths, Items::of(&tuples)?))
 }
 
 pub(super) fn uniq(call: &Call<'_>) -> Result<ArrayRef> {
-    let (lengths, rows) = side_by_side(call)?;
-    let (mut seen, mut at) = (Seen::of(&rows), 0usize);
+    let (lengths, items) = side_by_side(call)?;
+    let (mut seen, mut at) = (Seen::of(&items), 0usize);
     let mut out = Vec::with_capacity(call.rows);
     for n in lengths {
         seen.clear();
@@ -329,10 +328,10 @@ pub(super) fn uniq(call: &Call<'_>) -> Result<ArrayRef> {
 }
 
 fn enumerate(call: &Call<'_>, dense: bool) -> Result<ArrayRef> {
-    let (lengths, rows) = side_by_side(call)?;
-    let mut seen = Seen::of(&rows);
-    metered::ask(rows.num_rows() * size_of::<u32>())?;
-    let mut out: Vec<u32> = Vec::with_capacity(rows.num_rows());
+    let (lengths, items) = side_by_side(call)?;
+    let (mut seen, all) = (Seen::of(&items), lengths.iter().sum::<usize>());
+    metered::ask(all * size_of::<u32>())?;
+    let mut out: Vec<u32> = Vec::with_capacity(all);
     // At the first place of each value of an array, how often it was met.
     let mut counts: Vec<u32> = Vec::new();
     for &n in &lengths {

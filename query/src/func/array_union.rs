@@ -1,14 +1,14 @@
 //! Arrays as sets: their union, what not all of them have, one without another.
 
-use super::array::{BASE, bounds, choose, item, keys, lists};
+use super::array::{BASE, bounds, choose, choose_into, item, lists};
 use super::coerce::coerce_in;
 use super::num::*;
+use super::seen::{Items, Seen};
 use super::set_order::{Keys, Table};
 use super::{Arg, Call, Function, Nulls, pairs};
 use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
-use hashbrown::HashSet;
 use olly_types::{Code, Error, Result, Type};
 use std::cmp::Ordering;
 
@@ -158,17 +158,17 @@ fn except_type(args: &[Arg]) -> Result<Type> {
 fn except(call: &Call<'_>) -> Result<ArrayRef> {
     let Type::Array(ty) = call.result else { return Err(illegal(call.result, "arrayExcept")) };
     let one = list_as(call, 0, call.result)?;
-    let both = Type::array(Type::nullable((**ty).clone()));
-    let of = |i| list_as(call, i, &both);
-    let (source, without) = (of(0)?, of(1)?);
-    let (source, removed) = (keys(source.values())?, keys(without.values())?);
-    let mut set: HashSet<&[u8]> = HashSet::new();
-    choose(&one, call.result, |from, to, row| {
+    let without = list_as(call, 1, &Type::array(Type::nullable((**ty).clone())))?;
+    let (source, removed) = (Items::of(one.values())?, Items::of(without.values())?);
+    let mut seen = Seen::of(&removed);
+    choose_into(&one, call.result, |from, to, row, chosen| {
         if row == 0 || !call.is_const(1) {
             let (start, end) = bounds(&without, row);
-            set = (start..end).map(|i| removed.row(i as usize).data()).collect();
+            seen.clear();
+            (start..end).try_for_each(|i| seen.first(i).map(drop))?;
         }
-        Ok((from..to).filter(|i| !set.contains(source.row(*i as usize).data())).collect::<Vec<u32>>())
+        chosen.extend((from..to).filter(|i| seen.find(source.key(*i)).is_none()));
+        Ok(())
     })
 }
 

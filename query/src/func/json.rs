@@ -185,8 +185,14 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| json_path(a, "JSON_VALUE", Type::String),
         eval: |c| {
             let whole = c.context.modes.whole_json_values;
-            let text = |v: &Json| if let Json::Text(s) = v { s.to_vec() } else { v.shortest() };
-            found(c, Type::String, |v| Ok(Value::Bytes(first_value(v, whole).map(text).unwrap_or_default().into())))
+            found_texts(c, |values, out| {
+                match first_value(values, whole) {
+                    Some(Json::Text(text)) => out.extend_from_slice(text),
+                    Some(other) => other.write_shortest(out),
+                    None => {}
+                }
+                Ok(())
+            })
         },
         ..PATH
     },
@@ -198,7 +204,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| json_path(a, "JSON_VALUE", Type::UInt8),
         eval: |c| {
             let whole = c.context.modes.whole_json_values;
-            found(c, Type::UInt8, |v| Ok(Value::UInt(u64::from(first_value(v, whole).is_some()))))
+            found_flags(c, |values| first_value(values, whole).is_some())
         },
         ..PATH
     },
@@ -210,18 +216,17 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT JSON_QUERY('{\"a\":1}', '$.a')"],
         infer: |a| json_path(a, "JSON_QUERY", Type::String),
         eval: |c| {
-            found(c, Type::String, |v| {
-                let mut out = Vec::new();
+            found_texts(c, |v, out| {
                 for (i, value) in v.iter().enumerate() {
                     out.extend_from_slice(if i == 0 { &b"["[..] } else { &b", "[..] });
-                    out.extend_from_slice(&value.shortest());
+                    value.write_shortest(out);
                     // A path may lead to one value any number of times.
                     ask(out.len())?;
                 }
                 if !v.is_empty() {
                     out.push(b']');
                 }
-                Ok(Value::Bytes(out.into()))
+                Ok(())
             })
         },
         ..PATH
@@ -233,7 +238,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Whether there is a value at a JSONPath.",
         examples: &["SELECT JSON_EXISTS('{\"a\":1}', '$.a')"],
         infer: |a| json_path(a, "JSON_EXISTS", Type::UInt8),
-        eval: |c| found(c, Type::UInt8, |v| Ok(Value::UInt(u64::from(!v.is_empty())))),
+        eval: |c| found_flags(c, |values| !values.is_empty()),
         ..PATH
     },
     Function {
@@ -528,18 +533,26 @@ fn json_path(args: &[Arg], name: &str, ty: Type) -> Result<Type> {
     }
 }
 
-fn found(call: &Call<'_>, ty: Type, f: impl Fn(&[&Json]) -> Result<Value>) -> Result<ArrayRef> {
+/// The texts of a call, and its path.
+fn with_path(call: &Call<'_>) -> Result<(Texts, Path)> {
     let path = match call.args.get(1) {
         Some(Column::Const(_)) => Path::parse(Texts::of(call, 1)?.get(0))?,
         _ => return Err(Error::new(Code::IllegalColumn, "the JSONPath is not constant")),
     };
-    let (texts, names) = (plain(call, 0, |c| Texts::of(c, 0))?, path.names());
-    let mut values = Vec::with_capacity(call.rows);
-    for row in 0..call.rows {
-        values.push(match Json::find(texts.get(row), &names, false) {
-            Some(root) => f(&path.find(&root)?)?,
-            None => f(&[])?,
-        });
-    }
-    array_of(&values, &ty)
+    Ok((plain(call, 0, |c| Texts::of(c, 0))?, path))
+}
+
+/// What `write` makes of the values that the path leads to in each row.
+fn found_texts(call: &Call<'_>, write: impl Fn(&[&Json], &mut Vec<u8>) -> Result<()>) -> Result<ArrayRef> {
+    let (texts, path) = with_path(call)?;
+    let names = path.names();
+    build(call.rows, |row, out| path.visit(Json::find(texts.get(row), &names, false), |values| write(values, out)))
+}
+
+/// Whether `holds` of them.
+fn found_flags(call: &Call<'_>, holds: impl Fn(&[&Json]) -> bool) -> Result<ArrayRef> {
+    let (texts, path) = with_path(call)?;
+    let names = path.names();
+    let of_row = |row| path.visit(Json::find(texts.get(row), &names, false), |values| Ok(holds(values)));
+    Ok(flags((0..call.rows).map(of_row).collect::<Result<_>>()?))
 }

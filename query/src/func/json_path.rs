@@ -34,11 +34,18 @@ impl Path {
     pub fn names(&self) -> Vec<&[u8]> {
         self.names.iter().map(Vec::as_slice).collect()
     }
-    /// All values that the path leads to from the one below its [`Path::names`], in order.
+    /// Calls `f` with all values that the path leads to from the one below its [`Path::names`], in order.
     ///
     /// # Errors
     /// The meter's: each `[0, 0]` doubles them.
-    pub fn find<'j>(&self, root: &'j Json<'j>) -> Result<Vec<&'j Json<'j>>> {
+    pub fn visit<R>(&self, root: Option<Json<'_>>, f: impl FnOnce(&[&Json<'_>]) -> Result<R>) -> Result<R> {
+        match &root {
+            None => f(&[]),
+            Some(root) if self.steps.is_empty() => f(&[root]),
+            Some(root) => f(&self.find(root)?),
+        }
+    }
+    fn find<'j>(&self, root: &'j Json<'j>) -> Result<Vec<&'j Json<'j>>> {
         let mut found = vec![root];
         for step in &self.steps {
             let mut next = Vec::new();

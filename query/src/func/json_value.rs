@@ -63,7 +63,7 @@ impl<'a> Json<'a> {
         self.write_with(write_float64, |s, out| olly_types::text::write_json_string(s, false, out), out);
     }
     /// As JSON_VALUE and JSON_QUERY have it: a float in the shorter of its two forms, `1e-04` for 0.0001, and texts with fewer escapes.
-    pub fn shortest(&self) -> Vec<u8> {
+    pub fn write_shortest(&self, out: &mut Vec<u8>) {
         let float = |f: f64, out: &mut Vec<u8>| {
             let short = format!("{f:e}");
             let (digits, exponent) = short.split_once('e').unwrap_or((&short, "0"));
@@ -71,9 +71,7 @@ impl<'a> Json<'a> {
             let fixed = if f.fract() == 0.0 { format!("{f:.0}") } else { super::text_format::shortest_digits(f) };
             out.extend_from_slice(if fixed.len() <= scientific.len() { fixed } else { scientific }.as_bytes());
         };
-        let mut out = Vec::new();
-        self.write_with(float, |s, out| JsonEscapes::default().write(s, out), &mut out);
-        out
+        self.write_with(float, |s, out| JsonEscapes::default().write(s, out), out);
     }
     fn write_with(&self, float: fn(f64, &mut Vec<u8>), text: fn(&[u8], &mut Vec<u8>), out: &mut Vec<u8>) {
         match self {

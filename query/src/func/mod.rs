@@ -208,6 +208,7 @@ use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
 pub use context::{BehindTimes, EvalContext, Modes, TimeLetters};
+pub(crate) use search::simple_needle;
 
 /// Chapter of the documentation, and file under `func/`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

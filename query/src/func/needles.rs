@@ -2,14 +2,13 @@
 
 use super::character_steps::count;
 use super::num::{array, flags, illegal};
-use super::text::{Texts, want_string};
+use super::text::{Texts, put_mapped, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
 use memchr::memmem::Finder;
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
-use std::borrow::Cow;
 
 const BASE: Function = Function { family: Family::StringSearch, arity: (2, 2), ..FUNCTION };
 
@@ -114,15 +113,16 @@ impl Letters {
     pub(super) fn finds(self, needle: &[u8]) -> bool {
         !(self.utf8 && self.any_case) || std::str::from_utf8(needle).is_ok()
     }
-    /// The text as it is compared. It has as many characters as before.
-    pub(super) fn folded(self, s: &[u8]) -> Cow<'_, [u8]> {
+    /// The text as it is compared, in `out` where that is another one. It has as many characters as before.
+    pub(super) fn folded<'a>(self, s: &'a [u8], out: &'a mut Vec<u8>) -> &'a [u8] {
         if !self.any_case {
-            return Cow::Borrowed(s);
+            return s;
         }
+        out.clear();
         if !self.utf8 || s.is_ascii() {
-            return Cow::Owned(s.to_ascii_lowercase());
+            put_mapped(s, out, u8::to_ascii_lowercase);
+            return out;
         }
-        let mut out = Vec::with_capacity(s.len());
         for chunk in s.utf8_chunks() {
             for c in chunk.valid().chars() {
                 // A letter that is several in lower case stays as it is.
@@ -132,7 +132,7 @@ impl Letters {
             }
             out.extend_from_slice(chunk.invalid());
         }
-        Cow::Owned(out)
+        out
     }
 }
 
@@ -174,7 +174,7 @@ fn needles(call: &Call<'_>, row: usize, letters: Letters) -> Result<Vec<Option<V
     Ok(needles
         .iter()
         .filter_map(Value::as_bytes)
-        .map(|n| letters.finds(n).then(|| letters.folded(n).into_owned()))
+        .map(|n| letters.finds(n).then(|| letters.folded(n, &mut Vec::new()).to_vec()))
         .collect())
 }
 
@@ -189,10 +189,11 @@ fn any(call: &Call<'_>, letters: Letters) -> Result<ArrayRef> {
         .ascii_case_insensitive(ascii)
         .build(needles(call, 0, letters)?.into_iter().flatten())
         .map_err(|e| Error::new(Code::BadArguments, e.to_string()))?;
+    let mut folded = Vec::new();
     let found = |row| {
         let s = texts.get(row);
         // Nothing is found in an empty text, not even nothing.
-        !s.is_empty() && if ascii { automaton.is_match(s) } else { automaton.is_match(&*letters.folded(s)) }
+        !s.is_empty() && if ascii { automaton.is_match(s) } else { automaton.is_match(letters.folded(s, &mut folded)) }
     };
     Ok(flags((0..call.rows).map(found).collect()))
 }
@@ -202,13 +203,13 @@ fn places(call: &Call<'_>, letters: Letters) -> Result<Vec<Vec<u64>>> {
     let texts = Texts::of(call, 0)?;
     let constant = if call.is_const(1) { needles(call, 0, letters)? } else { Vec::new() };
     let finders: Vec<Option<Finder<'_>>> = constant.iter().map(|n| n.as_ref().map(Finder::new)).collect();
-    let mut out = Vec::with_capacity(call.rows);
+    let (mut out, mut folded) = (Vec::with_capacity(call.rows), Vec::new());
     for row in 0..call.rows {
         if row % 256 == 255 {
             crate::expr::meter::tick()?;
         }
-        let s = letters.folded(texts.get(row));
-        let place = |finder: Option<&Finder<'_>>| match finder.and_then(|finder| finder.find(&s)) {
+        let s = letters.folded(texts.get(row), &mut folded);
+        let place = |finder: Option<&Finder<'_>>| match finder.and_then(|finder| finder.find(s)) {
             Some(_) if s.is_empty() => 0,
             Some(at) if letters.utf8 => count(s.get(..at).unwrap_or_default()) as u64 + 1,
             Some(at) => at as u64 + 1,

@@ -59,18 +59,19 @@ fn texts_type(args: &[Arg], name: &str) -> Result<Type> {
 fn count(call: &Call<'_>, letters: Letters) -> Result<ArrayRef> {
     let (texts, needles) = (Texts::of(call, 0)?, Texts::of(call, 1)?);
     let starts = if call.args.len() > 2 { vals::<u64>(call, 2)? } else { Vals::One(1) };
+    let (mut text, mut sought) = (Vec::new(), Vec::new());
     let count = |row| {
         if letters.utf8 && std::str::from_utf8(needles.get(row)).is_err() {
             return 0;
         }
-        let (s, needle) = (letters.folded(texts.get(row)), letters.folded(needles.get(row)));
+        let (s, needle) = (letters.folded(texts.get(row), &mut text), letters.folded(needles.get(row), &mut sought));
         let mut skip = starts.get(row).saturating_sub(1) as usize;
         if letters.utf8 && skip > 0 {
             let mut characters = s.iter().enumerate().filter(|(_, b)| **b & 0xC0 != 0x80);
             skip = characters.nth(skip).map_or(s.len(), |(at, _)| at);
         }
         match s.get(skip..) {
-            Some(rest) if !needle.is_empty() => memchr::memmem::find_iter(rest, &needle).count() as u64,
+            Some(rest) if !needle.is_empty() => memchr::memmem::find_iter(rest, needle).count() as u64,
             _ => 0,
         }
     };
@@ -85,9 +86,10 @@ fn characters(s: &[u8]) -> (&str, bool) {
 
 fn subsequence(call: &Call<'_>, letters: Letters) -> Result<ArrayRef> {
     let (texts, needles) = (Texts::of(call, 0)?, Texts::of(call, 1)?);
+    let (mut text, mut sought) = (Vec::new(), Vec::new());
     let stands = |row| {
-        let (s, needle) = (letters.folded(texts.get(row)), letters.folded(needles.get(row)));
-        let ((s, _), (needle, whole)) = (characters(&s), characters(&needle));
+        let (s, needle) = (letters.folded(texts.get(row), &mut text), letters.folded(needles.get(row), &mut sought));
+        let ((s, _), (needle, whole)) = (characters(s), characters(needle));
         let mut rest = s.chars();
         whole && needle.chars().all(|n| rest.any(|c| c == n))
     };

@@ -363,7 +363,7 @@ fn is_never_found(pattern: &[u8]) -> bool {
 }
 
 /// The needle of `%needle%`, where the pattern is that simple.
-fn simple_needle(pattern: &[u8]) -> Option<&[u8]> {
+pub(crate) fn simple_needle(pattern: &[u8]) -> Option<&[u8]> {
     let inner = pattern.strip_prefix(b"%")?.strip_suffix(b"%")?;
     if inner.iter().any(|b| b"%_\\".contains(b)) { None } else { Some(inner) }
 }
@@ -425,15 +425,16 @@ pub(super) fn position(call: &Call<'_>, places: (usize, usize), letters: Letters
     let utf8 = letters.utf8;
     let starts = if call.args.len() > 2 { vals::<u64>(call, 2)? } else { Vals::One(0) };
     let mut out = Vec::with_capacity(call.rows);
-    let constant = needles.is_const().then(|| letters.folded(needles.get(0)));
-    let constant = constant.as_ref().map(memchr::memmem::Finder::new);
+    let (mut text, mut sought) = (Vec::new(), Vec::new());
+    let finder = |needle: &[u8]| memchr::memmem::Finder::new(needle).into_owned();
+    let constant = needles.is_const().then(|| finder(letters.folded(needles.get(0), &mut sought)));
     let columns = !texts.is_const() || !needles.is_const();
     for row in 0..call.rows {
         if columns && !letters.finds(needles.get(row)) {
             out.push(0);
             continue;
         }
-        let s = letters.folded(texts.get(row));
+        let s = letters.folded(texts.get(row), &mut text);
         let mut skip = starts.get(row).saturating_sub(1) as usize;
         if utf8 && skip > 0 {
             let starts = s.iter().enumerate().filter(|(_, b)| **b & 0xC0 != 0x80).map(|(i, _)| i);
@@ -442,7 +443,7 @@ pub(super) fn position(call: &Call<'_>, places: (usize, usize), letters: Letters
         let found = match s.get(skip..) {
             Some(tail) => match &constant {
                 Some(finder) => finder.find(tail),
-                None => memchr::memmem::find(tail, &letters.folded(needles.get(row))),
+                None => memchr::memmem::find(tail, letters.folded(needles.get(row), &mut sought)),
             }
             .map(|at| at + skip),
             None => None,
@@ -458,11 +459,10 @@ pub(super) fn position(call: &Call<'_>, places: (usize, usize), letters: Letters
 
 pub(super) fn has_token(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
     let (texts, needles) = (Texts::of(call, 0)?, Texts::of(call, 1)?);
-    let fold = |s: &[u8]| if any_case { s.to_ascii_lowercase() } else { s.to_vec() };
-    let needle = if call.rows > 0 || needles.is_const() { fold(needles.get(0)) } else { Vec::new() };
-    let finder = memchr::memmem::Finder::new(&needle);
-    let whole = |s: &[u8]| stands_in(&finder, s);
-    Ok(flags((0..call.rows).map(|r| if any_case { whole(&fold(texts.get(r))) } else { whole(texts.get(r)) }).collect()))
+    let (letters, mut text, mut sought) = (Letters { utf8: false, any_case }, Vec::new(), Vec::new());
+    let needle = if call.rows > 0 || needles.is_const() { needles.get(0) } else { &[] };
+    let finder = memchr::memmem::Finder::new(letters.folded(needle, &mut sought));
+    Ok(flags((0..call.rows).map(|row| stands_in(&finder, letters.folded(texts.get(row), &mut text))).collect()))
 }
 
 /// Whether a run of letters and digits is one of the text's [`tokens`].

@@ -1,52 +1,127 @@
-//! Which of many rows were met before: a set of their numbers, which takes a fifth of what a set of the rows would.
+//! Which items of arrays are equal, and which of them were met before.
+//!
+//! Invariant: two items of one carrier have equal keys where they are equal: NULL to NULL, and floats by their bits.
 
-use crate::expr::meter;
+use super::array::keys;
+use super::num::bits;
+use crate::expr::{meter, metered};
+use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray};
+use arrow::buffer::{NullBuffer, ScalarBuffer};
+use arrow::datatypes::UInt32Type;
 use arrow::row::Rows;
 use hashbrown::{DefaultHashBuilder, HashTable};
 use olly_types::Result;
+use olly_types::views::SHORT;
 use std::hash::BuildHasher;
 
-/// Bytes of a row's number in the table.
+/// What an item is compared by.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Key<'a> {
+    Null,
+    /// A number's bits, or the view of a text that stands in it.
+    Bits(u128),
+    Bytes(&'a [u8]),
+}
+
+/// The items of some arrays. Numbers and texts are compared as they stand: to write them in Arrow's row format took longer than all else.
+pub struct Items {
+    nulls: Option<NullBuffer>,
+    /// Of a dictionary: each item's place among the values.
+    codes: Option<ScalarBuffer<u32>>,
+    values: Values,
+}
+
+enum Values {
+    Numbers(Vec<u64>),
+    Texts(BinaryViewArray),
+    Others(Rows),
+}
+
+impl Items {
+    /// # Errors
+    /// Those of [`meter::room`].
+    pub fn of(items: &ArrayRef) -> Result<Items> {
+        let coded = items.as_dictionary_opt::<UInt32Type>();
+        let own = coded.map_or(items, |coded| coded.values());
+        let values = match own.as_binary_view_opt() {
+            Some(texts) => Values::Texts(texts.clone()),
+            None if own.data_type().is_integer() || own.data_type().is_floating() => {
+                metered::ask(own.len() * size_of::<u64>())?;
+                Values::Numbers(bits(own)?)
+            }
+            None => Values::Others(keys(own)?),
+        };
+        Ok(Items { nulls: items.logical_nulls(), codes: coded.map(|coded| coded.keys().values().clone()), values })
+    }
+
+    #[inline]
+    pub fn key(&self, item: u32) -> Key<'_> {
+        let item = item as usize;
+        if self.nulls.as_ref().is_some_and(|nulls| nulls.is_null(item)) {
+            return Key::Null;
+        }
+        let at = self.codes.as_ref().map_or(item, |codes| codes[item] as usize);
+        match &self.values {
+            Values::Numbers(numbers) => Key::Bits(numbers[at].into()),
+            // The length is a view's lowest four bytes, and zeros stand behind a short text.
+            Values::Texts(texts) if texts.views()[at] as u32 as usize <= SHORT => Key::Bits(texts.views()[at]),
+            Values::Texts(texts) => Key::Bytes(texts.value(at)),
+            Values::Others(rows) => Key::Bytes(rows.row(at).data()),
+        }
+    }
+}
+
+/// Bytes of an item's number in the table.
 const ENTRY: usize = size_of::<u32>() + 1;
-/// Rows after which the query's end is looked at.
+/// Items after which the query's end is looked at.
 const LOOK: u32 = 8192;
 
-/// Distinct rows up to which they are compared with each: most arrays are short, and need no table.
+/// Distinct items up to which they are compared with each: most arrays are short, and need no table.
 const FEW: usize = 8;
-/// Rows for which an emptied table keeps room.
-pub(super) const KEPT: usize = 400;
+/// Items for which an emptied table keeps room.
+const KEPT: usize = 400;
 
-/// Distinct rows of some.
+/// Distinct items of some: a set of their numbers, which takes a fifth of what a set of their keys would.
 pub struct Seen<'a> {
-    rows: &'a Rows,
+    items: &'a Items,
     /// Those met while they are few; then all are in the table.
-    few: Vec<u32>,
+    few: Vec<(Key<'a>, u32)>,
     table: HashTable<u32>,
     hasher: DefaultHashBuilder,
 }
 
 impl<'a> Seen<'a> {
-    pub fn of(rows: &'a Rows) -> Seen<'a> {
-        Seen { rows, few: Vec::new(), table: HashTable::new(), hasher: DefaultHashBuilder::default() }
+    pub fn of(items: &'a Items) -> Seen<'a> {
+        Seen { items, few: Vec::new(), table: HashTable::new(), hasher: DefaultHashBuilder::default() }
     }
     /// Forgets them. A small table stays for the next ones: to empty a large one would take long each time.
     pub fn clear(&mut self) {
         self.few.clear();
-        self.table.clear();
-        self.table.shrink_to(KEPT, |_| 0);
+        if !self.table.is_empty() {
+            self.table.clear();
+            self.table.shrink_to(KEPT, |_| 0);
+        }
     }
     /// How many distinct ones were met.
     pub fn len(&self) -> usize {
         self.few.len() + self.table.len()
     }
-    /// Whether row `i` is the first of its value.
+    /// The first item that was met with this key.
+    #[inline]
+    pub fn find(&self, key: Key<'_>) -> Option<u32> {
+        if self.table.is_empty() {
+            return self.few.iter().find(|(own, _)| *own == key).map(|(_, item)| *item);
+        }
+        self.table.find(self.hasher.hash_one(key), |item| self.items.key(*item) == key).copied()
+    }
+    /// Whether item `i` is the first of its value.
     ///
     /// # Errors
     /// Those of [`meter::room`].
     pub fn first(&mut self, i: u32) -> Result<bool> {
         Ok(self.earlier(i)?.is_none())
     }
-    /// The first row with the value of row `i`, unless it is that itself.
+    /// The first item with the value of item `i`, unless it is that itself.
     ///
     /// # Errors
     /// Those of [`meter::room`].
@@ -54,25 +129,19 @@ impl<'a> Seen<'a> {
         if i.is_multiple_of(LOOK) {
             meter::tick()?;
         }
-        let Seen { rows, few, table, hasher } = self;
-        let data = |i: u32| rows.row(i as usize).data();
+        let key = self.items.key(i);
+        if let Some(earlier) = self.find(key) {
+            return Ok(Some(earlier));
+        }
+        let Seen { items, few, table, hasher } = self;
         if table.is_empty() && few.len() < FEW {
-            let own = data(i);
-            let earlier = few.iter().copied().find(|j| data(*j) == own);
-            if earlier.is_none() {
-                few.push(i);
-            }
-            return Ok(earlier);
-        }
-        for j in few.drain(..) {
-            table.insert_unique(hasher.hash_one(data(j)), j, |j| hasher.hash_one(data(*j)));
-        }
-        let hash = hasher.hash_one(data(i));
-        if let Some(j) = table.find(hash, |j| data(*j) == data(i)) {
-            return Ok(Some(*j));
+            few.push((key, i));
+            return Ok(None);
         }
         meter::before_growth(table.len(), table.capacity(), ENTRY)?;
-        table.insert_unique(hash, i, |j| hasher.hash_one(data(*j)));
+        for (key, item) in few.drain(..).chain([(key, i)]) {
+            table.insert_unique(hasher.hash_one(key), item, |own| hasher.hash_one(items.key(*own)));
+        }
         Ok(None)
     }
 }
@@ -80,21 +149,29 @@ impl<'a> Seen<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::func::array::keys;
     use olly_types::value::array_of;
     use olly_types::{Type, Value};
 
     #[test]
     fn each_value_is_first_once_whatever_the_table_grew_to() {
-        // More than are made keys of at once, so that keys are put together of several parts.
-        let items: Vec<Value> = (0..150_000u64).map(|i| Value::bytes((i % 70_001).to_string())).collect();
-        let rows = keys(&array_of(&items, &Type::String).unwrap()).unwrap();
-        let mut seen = Seen::of(&rows);
-        for i in 0..150_000u32 {
-            assert_eq!(seen.first(i).unwrap(), i < 70_001, "row {i}");
+        let text = |n: u64| Value::bytes(n.to_string().repeat(n as usize % 5 + 1) + "/" + &n.to_string());
+        let kinds: [(Type, &dyn Fn(u64) -> Value); 4] = [
+            (Type::UInt32, &Value::UInt),
+            (Type::String, &text),
+            (Type::low_cardinality(Type::String), &text),
+            // More than are made keys of at once, so that keys are put together of several parts.
+            (Type::Decimal(38, 0), &|n| Value::Decimal(n.into())),
+        ];
+        for (ty, value) in kinds {
+            let values: Vec<Value> = (0..150_000).map(|i| value(i % 70_001)).collect();
+            let items = Items::of(&array_of(&values, &ty).unwrap()).unwrap();
+            let mut seen = Seen::of(&items);
+            for i in 0..150_000u32 {
+                assert_eq!(seen.first(i).unwrap(), i < 70_001, "item {i} of {ty}");
+            }
+            assert_eq!(seen.len(), 70_001);
+            seen.clear();
+            assert!((5..100).all(|i| seen.first(i).unwrap()) && !seen.first(70_006).unwrap());
         }
-        assert_eq!(seen.len(), 70_001);
-        seen.clear();
-        assert!((5..100).all(|i| seen.first(i).unwrap()) && !seen.first(70_006).unwrap());
     }
 }

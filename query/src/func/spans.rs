@@ -4,6 +4,7 @@ use super::datetime::no_constant_text;
 use super::text::build;
 use super::{Arg, Call};
 use arrow::array::ArrayRef;
+use olly_types::text::{write_float64, write_int};
 use olly_types::{Code, Error, Result, Type, Value};
 
 const SPANS: &[(&str, f64)] = &[
@@ -62,6 +63,8 @@ pub(super) fn time_delta(call: &Call<'_>) -> Result<ArrayRef> {
         Type::Interval(unit) => super::interval::nanoseconds(*unit) as f64 / 1e9,
         _ => 1.0,
     };
+    // In nanoseconds, of which each unit is a whole number: a month is none of days.
+    let per: Vec<i128> = SPANS.iter().map(|(_, seconds)| (seconds * 1e9).round() as i128).collect();
     build(call.rows, |r, out| {
         let value = x.get(r) * seconds;
         if !value.is_finite() {
@@ -81,7 +84,7 @@ pub(super) fn time_delta(call: &Call<'_>) -> Result<ArrayRef> {
         if value.abs() + 1.0 == value.abs() {
             // Where one second more is the same float, nothing smaller than the largest unit is known.
             let (name, seconds) = SPANS.get(largest).copied().unwrap_or(("seconds", 1.0));
-            olly_types::text::write_float64((value.abs() / seconds).floor(), out);
+            write_float64((value.abs() / seconds).floor(), out);
             out.extend_from_slice(format!(" {name}").as_bytes());
             return Ok(());
         }
@@ -93,29 +96,31 @@ pub(super) fn time_delta(call: &Call<'_>) -> Result<ArrayRef> {
             out.extend_from_slice(format!("{seconds}{n} {}", SPANS[unit].0).as_bytes());
             return Ok(());
         }
-        // In nanoseconds, of which each unit is a whole number: a month is none of days.
-        let per = |i: usize| SPANS.get(i).map_or(1.0, |(_, s)| (s * 1e9).round()) as i128;
         // Below a second in the nearest nanoseconds first, so that 0.29 seconds are 290 milliseconds. ClickHouse carries none over.
         let fraction = nanoseconds(value.abs().fract()) % 1_000_000_000;
         let mut left = value.abs() as i128 * 1_000_000_000 + fraction;
-        let mut parts = Vec::new();
-        for i in largest..=smallest {
-            let n = left / per(i).max(1);
-            left %= per(i).max(1);
+        // Where the last part begins, with its comma: that becomes `and`.
+        let (mut parts, mut last) = (0, 0);
+        for (i, (name, _)) in SPANS.iter().enumerate().take(smallest + 1).skip(largest) {
+            let n = if left < per[i] { 0 } else { left / per[i] };
+            left -= n * per[i];
             // Below a second something is always said about seconds, where nothing larger was.
-            if n > 0 || (i == SECONDS && smallest > SECONDS && left >= per(smallest) && parts.is_empty()) {
-                let name = SPANS.get(i).map_or("", |(n, _)| *n);
-                parts.push(format!("{n} {}", if n == 1 { name.trim_end_matches('s') } else { name }));
+            if n > 0 || (i == SECONDS && smallest > SECONDS && left >= per[smallest] && parts == 0) {
+                last = out.len();
+                out.extend_from_slice(if parts == 0 { b"" } else { b", " });
+                write_int(n, out);
+                out.push(b' ');
+                out.extend_from_slice(if n == 1 { name.trim_end_matches('s') } else { name }.as_bytes());
+                parts += 1;
             }
         }
-        let text = match parts.split_last() {
-            None if smallest < SECONDS => String::new(),
-            None if largest > SECONDS => format!("0 {}", SPANS[smallest].0),
-            None => "0 seconds".to_string(),
-            Some((last, [])) => last.clone(),
-            Some((last, rest)) => format!("{} and {last}", rest.join(", ")),
-        };
-        out.extend(text.into_bytes());
+        match parts {
+            0 if smallest < SECONDS => {}
+            0 if largest > SECONDS => out.extend_from_slice(format!("0 {}", SPANS[smallest].0).as_bytes()),
+            0 => out.extend_from_slice(b"0 seconds"),
+            1 => {}
+            _ => drop(out.splice(last..=last, *b" and")),
+        }
         Ok(())
     })
 }

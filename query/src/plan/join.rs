@@ -6,6 +6,7 @@ use super::udf::{ExprUdf, df_column, df_expr, local};
 use super::{Alternative, Col, Inequality, Join, Nulls, Pick, Plan, column_name};
 use crate::engine::size_limits::Limited;
 use crate::exec::match_join::{MatchJoin, Named};
+use crate::exec::small::gives_few;
 use crate::expr::Expr;
 use datafusion::common::{Column, NullEquality};
 use datafusion::logical_expr::{Expr as DfExpr, Extension, JoinType, LogicalPlan, LogicalPlanBuilder};
@@ -58,7 +59,8 @@ impl Lower<'_> {
             (kind, by) => {
                 let mut keys = left_keys.into_iter().zip(right_keys);
                 let by = by.iter().map(|way| self.named(way, &mut keys)).collect();
-                let node = Arc::new(MatchJoin::new(left, right, kind, by).map_err(df)?);
+                let is_lopsided = gives_few(self.env, join.left) && !gives_few(self.env, join.right);
+                let node = Arc::new(MatchJoin::new(left, right, kind, by, is_lopsided).map_err(df)?);
                 return self.without_nulls(LogicalPlan::Extension(Extension { node }), &columns, join.nulls);
             }
         };

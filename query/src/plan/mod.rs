@@ -15,6 +15,7 @@ mod made;
 mod nodes;
 pub(crate) mod packed;
 mod parts;
+mod searches;
 mod shared;
 mod text_numbers;
 pub mod udaf;

@@ -12,7 +12,7 @@ use datafusion::logical_expr::{
     ColumnarValue, Expr as DfExpr, ReturnFieldArgs, ScalarFunctionArgs, ScalarUDF, ScalarUDFImpl, Signature, Volatility,
 };
 use std::hash::{Hash, Hasher};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// Our error inside of DataFusion's.
 pub fn to_df(e: olly_types::Error) -> DataFusionError {
@@ -100,6 +100,8 @@ pub struct ExprUdf {
     pub predicate: bool,
     /// Of predicates: which come first (see [`crate::exec::conditions`]).
     pub place: u32,
+    /// What is evaluated in the place of `expr`, if anything. Planning looks at that alone, and does not wait for this.
+    faster: OnceLock<Option<Expr>>,
     key: String,
     signature: Signature,
     context: Arc<EvalContext>,
@@ -129,7 +131,7 @@ impl ExprUdf {
         let volatility = if expr.deterministic() { Volatility::Immutable } else { Volatility::Volatile };
         let signature =
             if arguments == 0 { Signature::nullary(volatility) } else { Signature::user_defined(volatility) };
-        ExprUdf { key: expr.key(), expr, predicate, place: 0, signature, context }
+        ExprUdf { key: expr.key(), expr, predicate, place: 0, faster: OnceLock::new(), signature, context }
     }
 
     /// The function and its arguments, where an expression is a call of ours.
@@ -178,7 +180,8 @@ impl ScalarUDFImpl for ExprUdf {
                 ColumnarValue::Scalar(s) => Column::Const(s.to_array()?),
             });
         }
-        let array = eval(&self.expr, &columns, rows, &self.context).map_err(to_df)?.into_array(rows).map_err(to_df)?;
+        let expr = self.faster.get_or_init(|| super::searches::joined(&self.expr)).as_ref().unwrap_or(&self.expr);
+        let array = eval(expr, &columns, rows, &self.context).map_err(to_df)?.into_array(rows).map_err(to_df)?;
         if self.predicate {
             return Ok(ColumnarValue::Array(Arc::new(truth(&array).map_err(to_df)?)));
         }
