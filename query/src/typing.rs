@@ -155,6 +155,20 @@ pub(crate) fn same_storage(a: &Type, b: &Type) -> bool {
     }
 }
 
+/// Whether types differ in no more than the names that they have (Bool is one), and the precision of decimals that are stored alike.
+/// ClickHouse converts no column to a type that is equal so.
+pub(crate) fn are_equal(a: &Type, b: &Type) -> bool {
+    match (a.unnamed(), b.unnamed()) {
+        (Type::Nullable(a), Type::Nullable(b)) | (Type::Array(a), Type::Array(b)) => are_equal(a, b),
+        (Type::Map(key, a), Type::Map(other, b)) => are_equal(key, other) && are_equal(a, b),
+        (Type::Tuple(a), Type::Tuple(b)) => {
+            a.len() == b.len() && a.iter().zip(b.iter()).all(|(a, b)| a.0 == b.0 && are_equal(&a.1, &b.1))
+        }
+        (Type::Bool, Type::UInt8) | (Type::UInt8, Type::Bool) => true,
+        (a, b) => a == b || same_storage(a, b),
+    }
+}
+
 fn each<'a, T>(types: &'a [Type], f: impl Fn(&'a Type) -> Option<T>) -> Option<Vec<T>> {
     types.iter().map(f).collect()
 }

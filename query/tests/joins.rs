@@ -51,6 +51,14 @@ fn a_few_rows_keep_only_their_partners_of_a_large_table() {
 }
 
 #[test]
+fn rows_that_do_not_fit_are_not_read_ahead_of_a_large_table() {
+    let sql = "SELECT sum(v) FROM (SELECT concat(toString(number), repeat('x', 100)) AS s FROM numbers(100000)) AS a ANY LEFT JOIN \
+               (SELECT concat(toString(number), repeat('x', 100)) AS s, number AS v FROM numbers(200000) WHERE number < 10) AS b USING s \
+               SETTINGS max_memory_usage = 12000000";
+    assert_eq!(Db::new().ok(sql), ["45"]);
+}
+
+#[test]
 fn wide_values_are_asked_for_before_they_are_copied_or_made() {
     let db = Db::new();
     // An array of 800 KB for each row that meets it, and texts of up to a terabyte.

@@ -93,16 +93,13 @@ struct List {
 /// A column that has nothing but numbers as states have them: their kind, and the bits of each.
 type Numbers = (u8, Vec<u64>);
 
-/// Most rows of which those are made: nobody reserves the copy, and the elements of a batch's arrays come all at once.
-const COPIED: usize = 1 << 17;
-
 impl Group for List {
     type Columns = (ArrayRef, Option<Numbers>, Scratch);
     type Spec = Spec;
     fn columns(_: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
         let column = &args[0];
         let numbers = match column.data_type() {
-            _ if column.null_count() > 0 || column.len() > COPIED => None,
+            _ if column.null_count() > 0 => None,
             DataType::Float64 => Some((kind::FLOAT, bits(column)?)),
             ty if ty.is_signed_integer() => Some((kind::INT, bits(column)?)),
             ty if ty.is_unsigned_integer() => Some((kind::UINT, bits(column)?)),

@@ -32,6 +32,9 @@ pub trait Group: Default + Send {
     fn finish(spec: &Self::Spec, groups: &mut [Self]) -> Result<ArrayRef>;
 }
 
+/// Most rows that become [`Group::Columns`] at once: nobody reserves that copy, and the elements of a batch's arrays come all together.
+const READ: usize = 1 << 17;
+
 /// Rows that are touched before the first of them is added.
 pub(super) const TOUCHED: usize = 64;
 
@@ -136,11 +139,7 @@ impl<G: Group> Grouped<G> {
             self.groups.resize_with(total, G::default);
         }
     }
-}
-
-impl<G: Group> States for Grouped<G> {
-    fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
-        self.grow(total);
+    fn add(&mut self, args: &[ArrayRef], groups: &[u32]) -> Result<()> {
         let columns = G::columns(&self.spec, args)?;
         for (from, part) in (0..).step_by(TOUCHED).zip(groups.chunks(TOUCHED)) {
             let touch = |(row, g): (usize, &u32)| self.groups.get(*g as usize).map_or(0, |g| g.touch(&columns, row));
@@ -152,6 +151,19 @@ impl<G: Group> States for Grouped<G> {
             });
             self.heap += grown;
             added?;
+        }
+        Ok(())
+    }
+}
+
+impl<G: Group> States for Grouped<G> {
+    fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
+        self.grow(total);
+        if groups.len() <= READ {
+            return self.add(args, groups);
+        }
+        for (from, part) in (0..).step_by(READ).zip(groups.chunks(READ)) {
+            self.add(&args.iter().map(|arg| arg.slice(from, part.len())).collect::<Vec<_>>(), part)?;
         }
         Ok(())
     }

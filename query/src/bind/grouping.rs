@@ -170,6 +170,11 @@ impl Binder<'_> {
                     let mut found = [keys, by_value].into_iter().map(|keys| whole.rewrite(&mut |y| find(keys, y)));
                     found.find(|w| w.columns().iter().all(|c| allowed.contains(c)))
                 }
+                // AND and OR have taken its LowCardinality off, which the key has (`plain_membership`).
+                ExprKind::InSet { .. } => {
+                    let coded = coerce(x.clone(), &Type::low_cardinality(x.ty.clone()), &self.env.context).ok()?;
+                    coerce(find(keys, &coded)?, &x.ty, &self.env.context).ok()
+                }
                 _ => None,
             })
         });

@@ -423,11 +423,11 @@ impl Binder<'_> {
                 }
             }
         }
-        for Using { name, item, sides: [(l, of_left), (r, of_right)], .. } in using {
+        for Using { name, item, ty, sides: [(l, of_left), (r, of_right)], .. } in using {
             let shown = |e: Expr, optional| if use_nulls && optional { self.or_null(e, nulls) } else { Ok(e) };
             let (l, r) = (shown(l, left)?, shown(r, right)?);
             let (value, stands) = match way.optional {
-                [true, true] => (self.either(l, r)?, [of_left, of_right].concat()),
+                [true, true] => (self.either(l, r, &ty)?, [of_left, of_right].concat()),
                 [true, false] => (r, of_right),
                 _ => (l, of_left),
             };

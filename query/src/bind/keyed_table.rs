@@ -241,7 +241,8 @@ impl Binder<'_> {
         let or_null = f.name != "joinGet" && ty.base().can_be_nullable();
         if or_null || (uses_nulls(&schema) && (ty.is_nullable() || ty.can_be_nullable())) {
             let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
-            return call_named("if", vec![found, value, null], context);
+            let value = call_named("if", vec![found, value, null], context)?;
+            return if ty.is_nullable() { coerce(value, &ty, context) } else { Ok(value) };
         }
         if !found.ty.is_nullable() {
             return Ok(value);

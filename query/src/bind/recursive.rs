@@ -8,7 +8,7 @@ use super::{Binder, Cte, Outer, Source, SourceColumn, Target};
 use crate::plan::{Bound, Col, Made, Output, Plan};
 use crate::sql::ast;
 use crate::sql::walk::{first_select, for_each_child};
-use crate::typing::common_type;
+use crate::typing::{are_equal, common_type};
 use olly_types::batch::value_bytes;
 use olly_types::{Code, Error, Result, Type};
 use std::rc::Rc;
@@ -96,7 +96,9 @@ impl Binder<'_> {
                     format!("Recursive CTE '{name}' cannot be correlated"),
                 ));
             }
-            let wider = types.iter().zip(&made.columns).map(|(t, c)| common_type(&[t.clone(), c.ty.clone()]));
+            let wider = types.iter().zip(&made.columns).map(|(own, c)| {
+                common_type(&[own.clone(), c.ty.clone()]).map(|ty| if are_equal(own, &ty) { own.clone() } else { ty })
+            });
             let wider = wider.collect::<Result<Vec<_>>>()?;
             if wider == types {
                 break;

@@ -6,7 +6,7 @@
 use super::{Binder, coerce};
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Bound, Col, ColId, Output, Plan};
-use crate::typing::same_storage;
+use crate::typing::are_equal;
 use olly_types::{Result, Type};
 
 impl Binder<'_> {
@@ -48,17 +48,5 @@ impl Binder<'_> {
         }
         let totals = bound.totals.map(|totals| self.totals_as(totals, &columns)).transpose()?;
         Ok(Bound { plan: Plan::Project { input: bound.plan.into(), exprs }, columns, totals })
-    }
-}
-
-/// Whether types differ in no more than the names that they have, and the precision of decimals that are stored alike.
-fn are_equal(a: &Type, b: &Type) -> bool {
-    match (a.unnamed(), b.unnamed()) {
-        (Type::Nullable(a), Type::Nullable(b)) | (Type::Array(a), Type::Array(b)) => are_equal(a, b),
-        (Type::Map(key, a), Type::Map(other, b)) => are_equal(key, other) && are_equal(a, b),
-        (Type::Tuple(a), Type::Tuple(b)) => {
-            a.len() == b.len() && a.iter().zip(b.iter()).all(|(a, b)| a.0 == b.0 && are_equal(&a.1, &b.1))
-        }
-        (a, b) => a == b || same_storage(a, b),
     }
 }

@@ -399,6 +399,10 @@ fn as_written(t: &TableSchema) -> Result<ast::CreateDictionary> {
 pub(super) fn text(t: &TableSchema, multiline: bool) -> String {
     let Ok(mut d) = as_written(t) else { return String::new() };
     d.name = ast::TableName { database: Some(ast::Ident::new(&*t.database)), name: ast::Ident::new(&*t.name) };
+    let had = layout_of(&d);
+    if let Some(layout) = d.layout.as_mut().filter(|_| !had.is_empty()) {
+        layout.name = had.to_string();
+    }
     // ALTER changes the table's, not that of the statement.
     if text_of(&d.comment) != t.comment {
         d.comment = (!t.comment.is_empty()).then(|| t.comment.as_bytes().to_vec());

@@ -13,13 +13,15 @@ use arrow::datatypes::Schema;
 use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
-use futures::{StreamExt, TryStreamExt, stream};
+use futures::{StreamExt, stream};
 use olly_types::budget::Reservation;
 use std::sync::Arc;
 
 /// Most that is read ahead. The plan only expects few rows: an ARRAY JOIN may make many of them, and they may be wide.
 const ROWS: usize = 1 << 17;
 const BYTES: u64 = 16 << 20;
+/// Nor does it take more than one such part of the query's memory, with its keys.
+const SHARE: u64 = 8;
 
 /// The keys of the left side, for each alternative.
 struct Sought {
@@ -56,26 +58,33 @@ impl Sought {
 }
 
 /// Both sides again: the right one without the rows that nobody looks for, unless the left one turns out to be large.
-///
-/// # Errors
-/// Those of the left side; 241 where its first rows do not fit.
+/// An error of the left side keeps its place behind the rows before it, where a LIMIT may never get.
 pub(super) async fn narrowed(
     [mut left, right]: [SendableRecordBatchStream; 2],
     work: Arc<Work>,
     env: &QueryEnv,
 ) -> DfResult<[SendableRecordBatchStream; 2]> {
     let (mut sought, mut ahead) = (Sought::new(work, &right.schema(), env)?, Gathered::new(env));
-    let (schema, mut bytes) = (left.schema(), 0);
+    let (schema, most, mut bytes) = (left.schema(), BYTES.min(env.memory.limit() / SHARE), 0);
     let again = |ahead: Gathered| stream::iter(ahead.slice(0..usize::MAX).map(Ok));
-    while let Some(batch) = left.try_next().await? {
+    let failure = loop {
+        let batch = match left.next().await {
+            Some(Ok(batch)) => batch,
+            end => break end,
+        };
         bytes += batch.columns().iter().map(held_bytes).sum::<u64>();
-        if ahead.rows + batch.num_rows() > ROWS || bytes > BYTES {
+        // Where the query's memory is used up the join goes on without all this.
+        let fits = ahead.rows + batch.num_rows() <= ROWS
+            && bytes <= most
+            && sought.add(&batch).is_ok()
+            && bytes + sought.held.bytes() <= most
+            && ahead.push(batch.clone()).is_ok();
+        if !fits {
             let all = again(ahead).chain(stream::iter([Ok(batch)])).chain(left);
             return Ok([Box::pin(RecordBatchStreamAdapter::new(schema, all)), right]);
         }
-        sought.add(&batch)?;
-        ahead.push(batch)?;
-    }
+    };
+    let left = RecordBatchStreamAdapter::new(schema, again(ahead).chain(stream::iter(failure)));
     let right = RecordBatchStreamAdapter::new(right.schema(), right.map(move |batch| sought.among(&batch?)));
-    Ok([Box::pin(RecordBatchStreamAdapter::new(schema, again(ahead))), Box::pin(right)])
+    Ok([Box::pin(left), Box::pin(right)])
 }

@@ -117,11 +117,6 @@ fn common_unit(a: IntervalUnit, b: IntervalUnit) -> Option<(i128, i128)> {
     (months == months_too).then_some((x, y))
 }
 
-/// Whether the literal NULL is an element of a tuple.
-fn holds_null(ty: &Type) -> bool {
-    matches!(ty, Type::Tuple(e) if e.iter().any(|(_, t)| *t.base() == Type::Nothing || holds_null(t)))
-}
-
 /// Whether an element of a tuple, at any depth, may be NULL.
 fn holds_nullable(ty: &Type) -> bool {
     matches!(ty, Type::Tuple(e) if e.iter().any(|(_, t)| t.is_nullable() || holds_nullable(t)))
@@ -156,7 +151,7 @@ fn compare(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
     let (a, b) = (&call.types[0], &call.types[1]);
     let n = call.rows;
     // Beside the literal NULL nothing is known (a tuple that is written out is compared by element before it comes here).
-    if holds_null(a) || holds_null(b) {
+    if pairs::holds_null(a) || pairs::holds_null(b) {
         return metered::array_of(&vec![Value::Null; n], call.result);
     }
     macro_rules! values {

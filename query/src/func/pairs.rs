@@ -234,9 +234,17 @@ fn exact_scaled(scale: u8) -> impl Fn(i128, f64) -> Option<Ordering> {
     move |i, f| if scale == 0 { exact(i, f) } else { (i as f64 / unit).partial_cmp(&f) }
 }
 
+/// Whether the literal NULL is an element of a tuple: nothing is known of its order then.
+pub(super) fn holds_null(ty: &Type) -> bool {
+    matches!(ty, Type::Tuple(e) if e.iter().any(|(_, t)| *t.base() == Type::Nothing))
+}
+
 /// As [`order`] over tuples with Nullable elements: outer None is NULL.
 /// With `equality` any element that differs decides, else the first one.
 pub(super) fn order_or_null<'a>(a: Side<'a>, b: Side<'a>, equality: bool) -> Pairs<'a, Option<Option<Ordering>>> {
+    if holds_null(a.1) || holds_null(b.1) {
+        return Box::new(|_, _| Ok(None));
+    }
     let is_null = move |i: usize, j: usize| a.0.is_null(i) || b.0.is_null(j);
     let (Some(p), Some(q)) = (elements(a), elements(b)) else {
         // As outside of tuples, and unlike in arrays, zero bytes end no text that stands beside a FixedString.

@@ -15,12 +15,23 @@ use olly_types::views::SHORT;
 use std::hash::BuildHasher;
 
 /// What an item is compared by.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Key<'a> {
     Null,
     /// A number's bits, or the view of a text that stands in it.
     Bits(u128),
     Bytes(&'a [u8]),
+}
+
+impl Key<'_> {
+    #[inline(always)]
+    fn hash(self, hasher: &DefaultHashBuilder) -> u64 {
+        match self {
+            Key::Null => 0,
+            Key::Bits(bits) => hasher.hash_one(bits),
+            Key::Bytes(bytes) => hasher.hash_one(bytes),
+        }
+    }
 }
 
 /// The items of some arrays. Numbers and texts are compared as they stand: to write them in Arrow's row format took longer than all else.
@@ -54,7 +65,7 @@ impl Items {
         Ok(Items { nulls: items.logical_nulls(), codes: coded.map(|coded| coded.keys().values().clone()), values })
     }
 
-    #[inline]
+    #[inline(always)]
     pub fn key(&self, item: u32) -> Key<'_> {
         let item = item as usize;
         if self.nulls.as_ref().is_some_and(|nulls| nulls.is_null(item)) {
@@ -107,12 +118,12 @@ impl<'a> Seen<'a> {
         self.few.len() + self.table.len()
     }
     /// The first item that was met with this key.
-    #[inline]
+    #[inline(always)]
     pub fn find(&self, key: Key<'_>) -> Option<u32> {
         if self.table.is_empty() {
             return self.few.iter().find(|(own, _)| *own == key).map(|(_, item)| *item);
         }
-        self.table.find(self.hasher.hash_one(key), |item| self.items.key(*item) == key).copied()
+        self.table.find(key.hash(&self.hasher), |item| self.items.key(*item) == key).copied()
     }
     /// Whether item `i` is the first of its value.
     ///
@@ -129,19 +140,26 @@ impl<'a> Seen<'a> {
         if i.is_multiple_of(LOOK) {
             meter::tick()?;
         }
-        let key = self.items.key(i);
-        if let Some(earlier) = self.find(key) {
-            return Ok(Some(earlier));
-        }
         let Seen { items, few, table, hasher } = self;
-        if table.is_empty() && few.len() < FEW {
-            few.push((key, i));
-            return Ok(None);
+        let (key, hash_again) = (items.key(i), |own: &u32| items.key(*own).hash(hasher));
+        if table.is_empty() {
+            if let Some((_, earlier)) = few.iter().find(|(own, _)| *own == key) {
+                return Ok(Some(*earlier));
+            }
+            if few.len() < FEW {
+                few.push((key, i));
+                return Ok(None);
+            }
+            for (key, item) in few.drain(..) {
+                table.insert_unique(key.hash(hasher), item, hash_again);
+            }
+        }
+        let hash = key.hash(hasher);
+        if let Some(earlier) = table.find(hash, |own| items.key(*own) == key) {
+            return Ok(Some(*earlier));
         }
         meter::before_growth(table.len(), table.capacity(), ENTRY)?;
-        for (key, item) in few.drain(..).chain([(key, i)]) {
-            table.insert_unique(hasher.hash_one(key), item, |own| hasher.hash_one(items.key(*own)));
-        }
+        table.insert_unique(hash, i, hash_again);
         Ok(None)
     }
 }

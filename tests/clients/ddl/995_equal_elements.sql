@@ -11,3 +11,6 @@ SELECT id, hasSubstr(s, arraySlice(s, 2, 3)), hasSubstr(n, arrayReverse(arraySli
 -- argMax keeps values that grow and shrink, and has the default for a group without rows.
 SELECT number % 3 AS k, argMax(repeat('x', number * 37 % 100), number), argMin((number, [toString(number)], map('k', number / 2)), toInt64(number) - 9), argMaxIf(toFixedString('ab', 3), number, k = 1),
     argMaxIf(CAST('b', 'Enum(\'a\' = 5, \'b\' = 6)'), number, k = 1), argMax(toDecimal128(number, 3), number) FROM numbers(50) GROUP BY k WITH TOTALS ORDER BY k SETTINGS max_block_size = 4;
+
+-- More elements in a block than an aggregate reads at once.
+SELECT cityHash64(groupArrayArray(a)), cityHash64(groupArrayArray(arrayMap(x -> toString(x), a))), uniqExactArray(a), quantileExactArray(a) FROM (SELECT range(number, number + 300) AS a FROM numbers(1000));

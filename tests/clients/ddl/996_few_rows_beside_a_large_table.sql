@@ -31,3 +31,8 @@ SELECT a.id, b.number FROM few a PASTE JOIN (SELECT number FROM numbers(300)) b 
 -- More than the plan expects.
 SELECT count(), sum(b.id) FROM (SELECT arrayJoin(range(20000)) % 150 AS k FROM numbers(10)) a SEMI LEFT JOIN many b ON a.k = b.k;
 SELECT count() FROM few a ANY LEFT JOIN many b ON a.k = b.k SETTINGS max_rows_in_join = 50;
+
+-- What fails among them does so in its turn.
+SET merge_tree_min_rows_for_concurrent_read = 100000;
+SELECT a.x, b.number FROM (SELECT intDiv(100000, 90000 - number) AS x FROM numbers(100000)) a ANY LEFT JOIN (SELECT * FROM numbers(150000)) b ON a.x = b.number LIMIT 1;
+SELECT count() FROM (SELECT intDiv(100000, 90000 - number) AS x FROM numbers(100000)) a SEMI LEFT JOIN numbers(150000) b ON a.x = b.number;

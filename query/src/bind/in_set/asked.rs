@@ -171,7 +171,7 @@ impl Binder<'_> {
                 want.push(r);
             } else if same_moments(&l, &r) || r == Type::Nothing {
                 want.push(l);
-            } else if l.is_enum() && r.is_enum() {
+            } else if r.is_enum() && (l.is_enum() || l.is_number()) {
                 // By their numbers, in the set's width; a name that has another one there is refused as by CAST.
                 let none = arrow::array::new_empty_array(&l.carrier());
                 crate::func::cast::convert(&none, &l, &r, &self.env.context, crate::func::cast::OnError::Fail)?;
@@ -209,8 +209,8 @@ impl Binder<'_> {
                 let may_fail = l.is_compound() && !r.can_be_nullable() && !question.is_stored;
                 let conversion = if may_fail { "accurateCast" } else { "accurateCastOrNull" };
                 let mut cast = call(conversion, vec![value.clone(), name])?;
-                if matches!(l, Type::DateTime64(..)) && is_numeric(&r) {
-                    // A time with a fraction of a second is no number of a set.
+                if matches!(l, Type::DateTime64(..)) && (is_numeric(&r) || r == Type::Time(None)) {
+                    // A time with a fraction of a second is no number of a set, nor one of its whole seconds.
                     let whole = call("equals", vec![call("toStartOfSecond", vec![value.clone()])?, value])?;
                     cast = call("if", vec![whole, cast, Expr::literal(Value::Null, Type::nullable(Type::Nothing))])?;
                 }

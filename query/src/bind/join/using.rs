@@ -7,15 +7,16 @@ use crate::bind::{Binder, Scope, Source, call_named, cast, coerce};
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, Join};
 use crate::sql::ast;
-use crate::typing::common_type;
+use crate::typing::{are_equal, common_type};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashSet;
 
-/// A column of USING: both sides' in one type, each with the columns (table, place) that it stands for.
+/// A column of USING: both sides' in one type, or in equal ones, each with the columns (table, place) that it stands for.
 pub(super) struct Using {
     pub name: String,
     /// The place among the items of ARRAY JOIN of the one that the name means on the left.
     pub item: Option<usize>,
+    pub ty: Type,
     pub sides: [(Expr, Vec<(usize, usize)>); 2],
     /// What is compared: the sides as they were, where that type does not hold all of their values.
     pub keys: (Expr, Expr),
@@ -40,6 +41,11 @@ pub(super) fn has_dot(column: &ast::Expr) -> bool {
 pub(super) fn is_renamed(column: &ast::Expr) -> bool {
     let ast::ExprKind::Identifier(parts) = &column.kind else { return false };
     column.alias.as_ref().is_some_and(|alias| !matches!(parts.as_slice(), [own] if own.value == alias.value))
+}
+
+/// Whether a key keeps its own type beside the common one: a time its zone, a Bool its name.
+fn stays(own: &Type, common: &Type) -> bool {
+    own.equals_but_for_zones(common) || are_equal(own, common)
 }
 
 impl Binder<'_> {
@@ -108,7 +114,7 @@ impl Binder<'_> {
                 let e = self.source_column(s, t, c)?;
                 // An earlier join may have no row of its table.
                 let own = if e.ty.is_nullable() && !ty.is_nullable() { Type::nullable(ty.clone()) } else { ty.clone() };
-                if !e.ty.equals_but_for_zones(&own) {
+                if !stays(&e.ty, &own) {
                     let e = self.column_of(cut(e, &own)?, &own, of_left)?;
                     s.changed.insert((t, c), e);
                 } else if is_computed(&e) {
@@ -118,12 +124,11 @@ impl Binder<'_> {
                 }
             }
             let left = match known {
+                Some(value) if are_equal(&value.ty, &ty) => self.column_of(value.clone(), &value.ty, of_left)?,
                 Some(value) => self.column_of(cut(value, &ty)?, &ty, of_left)?,
                 None => column(s)?,
             };
-            // A time keeps its zone.
-            let stays = right.ty.equals_but_for_zones(&ty);
-            let right = match stays {
+            let right = match stays(&right.ty, &ty) {
                 true if !is_computed(&right) => right,
                 true => self.column_of(right.clone(), &right.ty, of_right)?,
                 false => self.column_of(cut(right, &ty)?, &ty, of_right)?,
@@ -135,7 +140,7 @@ impl Binder<'_> {
                 names.push(name.clone());
             }
             let keys = keys.unwrap_or_else(|| (left.clone(), right.clone()));
-            out.push(Using { name, item, sides: [(left, stands), (right, vec![r])], keys });
+            out.push(Using { name, item, ty, sides: [(left, stands), (right, vec![r])], keys });
         }
         Ok(out)
     }
@@ -152,8 +157,10 @@ impl Binder<'_> {
     }
 
     /// Of the two columns of a FULL JOIN's USING the one whose table has a row. They are equal where both have.
-    pub(super) fn either(&self, l: Expr, r: Expr) -> Result<Expr> {
+    pub(super) fn either(&self, l: Expr, r: Expr, common: &Type) -> Result<Expr> {
         let context = &self.env.context;
+        let common = if l.ty.is_nullable() && !common.is_nullable() { &Type::nullable(common.clone()) } else { common };
+        let l = if are_equal(&l.ty, common) { coerce(l, common, context)? } else { l };
         let ty = l.ty.clone();
         let default = Expr::literal(Value::default_of(&ty), ty.clone());
         let none = match ty.unnamed() {

@@ -59,7 +59,9 @@ impl Writer {
             ExprKind::Function(f) => f.form.is_operator() && f.name == "tuple" && f.args.len() > 1 && f.over.is_none(),
             _ => false,
         };
-        let parens = !own && ((e.parenthesized && keep) || (operand && self.is_operator(e)));
+        let is_in = matches!(&e.kind, ExprKind::Function(f) if matches!(operator_of(f), Some(Operator::In(_))));
+        let is_enclosed = e.parenthesized || is_in && self.among_arguments;
+        let parens = !own && ((is_enclosed && keep) || (operand && self.is_operator(e)));
         if parens {
             self.push("(");
         }
@@ -341,24 +343,11 @@ impl Writer {
             self.push(")");
         }
         self.push("(");
-        let mut first = true;
-        self.list(&f.args, |w, e| {
-            let first = std::mem::take(&mut first);
-            // IN as one of several arguments stands in parentheses.
-            let is_in = matches!(&e.kind, ExprKind::Function(g) if matches!(operator_of(g), Some(Operator::In(_))));
-            if is_in && (f.args.len() > 1 || f.name.eq_ignore_ascii_case("position")) && !e.parenthesized {
-                w.push("(");
-                w.unnamed(e, false, true);
-                w.push(")");
-                if let Some(alias) = &e.alias {
-                    w.push(" AS ");
-                    w.ident(alias);
-                }
-            } else {
-                // A name before a lambda without parentheses would be a parameter of it.
-                w.expr(e, matches!(e.kind, ExprKind::Lambda(_)) && !first);
-            }
-        });
+        let (around, mut first) = (self.among_arguments, true);
+        self.among_arguments |= f.args.len() > 1 || f.name.eq_ignore_ascii_case("position");
+        // A name before a lambda without parentheses would be a parameter of it.
+        self.list(&f.args, |w, e| w.expr(e, !std::mem::take(&mut first) && matches!(e.kind, ExprKind::Lambda(_))));
+        self.among_arguments = around;
         if !f.settings.is_empty() {
             self.push(if f.args.is_empty() { "SETTINGS " } else { ", SETTINGS " });
             self.settings_list(&f.settings);

@@ -115,11 +115,21 @@ struct Writer {
     operand: bool,
     /// The next alias is that of the first item of a WITH.
     begins_with: bool,
+    /// What is written stands, at any depth, among several arguments: there IN has parentheses.
+    among_arguments: bool,
 }
 
 impl Writer {
     fn new(multiline: bool) -> Writer {
-        Writer { out: String::new(), multiline, indent: 0, in_projection: false, operand: false, begins_with: false }
+        Writer {
+            out: String::new(),
+            multiline,
+            indent: 0,
+            in_projection: false,
+            operand: false,
+            begins_with: false,
+            among_arguments: false,
+        }
     }
 
     fn push(&mut self, s: &str) {

@@ -69,11 +69,6 @@ impl Parser<'_> {
         {
             e.alias = Some(Box::new(alias));
         }
-        if e.alias.is_none()
-            && let Some(variable) = global_variable(&e)
-        {
-            e.alias = Some(Box::new(Ident { value: format!("@@{variable}"), quoted: true, span: e.span }));
-        }
         Ok(e)
     }
 
@@ -477,19 +472,6 @@ impl Parser<'_> {
 /// Several columns have no one name.
 pub(super) fn takes_alias(e: &Expr) -> bool {
     !matches!(e.kind, ExprKind::Asterisk(_) | ExprKind::Columns(_))
-}
-
-/// The name of `@@name`.
-fn global_variable(e: &Expr) -> Option<String> {
-    match &e.kind {
-        ExprKind::Function(f) if f.name == "globalVariable" && f.form.is_operator() => {
-            match f.args.first().map(|a| &a.kind) {
-                Some(ExprKind::Literal(Literal::String(s))) => Some(String::from_utf8_lossy(s).into_owned()),
-                _ => None,
-            }
-        }
-        _ => None,
-    }
 }
 
 /// Operators that are words: words, function, precedence. Longer ones first.

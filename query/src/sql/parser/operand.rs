@@ -33,10 +33,16 @@ impl Parser<'_> {
             TokenKind::LBrace => self.parameter_operand(),
             TokenKind::DoubleAt => {
                 self.advance();
-                let name = self.dotted_ident()?.value;
+                let mut name = self.ident()?.value;
+                // `@@session.name`: the scope says nothing.
+                if self.at(TokenKind::Dot) {
+                    self.advance();
+                    name = self.ident()?.value;
+                }
                 let span = self.span_from(Span { start: t.start, end: t.end });
+                let alias = Some(Box::new(Ident { value: format!("@@{name}"), quoted: true, span }));
                 let arg = self.literal(Literal::String(name.into_bytes()), span)?;
-                self.op("globalVariable", vec![arg], span)
+                Ok(Expr { alias, ..self.op("globalVariable", vec![arg], span)? })
             }
             TokenKind::BareWord | TokenKind::QuotedIdent => self.word_operand(),
             _ => self.expected("expression"),
