@@ -461,7 +461,8 @@ impl Binder<'_> {
 
     /// Both sides of an equality in one type.
     pub(super) fn join_key(&self, l: Expr, r: Expr) -> Result<(Expr, Expr)> {
-        let (a, b) = (l.ty.without_low_cardinality().clone(), r.ty.without_low_cardinality().clone());
+        let plain = |ty: &Type| ty.without_simple().without_low_cardinality().clone();
+        let (a, b) = (plain(&l.ty), plain(&r.ty));
         let common = match common_type(&[a.clone(), b.clone()]) {
             Ok(common) => common,
             // UInt64 with a signed type: the numbers are compared.

@@ -10,18 +10,19 @@ use olly_types::Type;
 #[rustfmt::skip]
 const OF_FIRST: &[&str] = &[
     "coalesce", "ifNull", "assumeNotNull", "arrayReverse", "arraySlice", "arrayResize", "arrayPopBack", "arrayPopFront",
-    "emptyArrayToSingle", "nullIf", "toNullable", "defaultValueOfArgumentType",
+    "emptyArrayToSingle",
 ];
 
 /// The same, for the name of a SimpleAggregateFunction.
 #[rustfmt::skip]
 const OF_FIRST_SIMPLE: &[&str] = &[
-    "round", "roundBankers", "floor", "ceil", "trunc", "arrayExcept", "arrayRemove", "arrayShuffle",
+    "round", "roundBankers", "floor", "ceil", "trunc", "defaultValueOfArgumentType", "arrayExcept", "arrayRemove", "arrayShuffle",
     "arrayPartialShuffle", "changeYear", "changeMonth", "changeDay", "changeHour", "changeMinute", "changeSecond",
     "lower", "upper", "lowerUTF8", "upperUTF8", "caseFoldUTF8", "initcap", "initcapUTF8", "reverseUTF8", "toValidUTF8", "translate",
     "translateUTF8", "basename", "firstLine", "soundex", "naturalSortKey", "normalizeQuery", "normalizeQueryKeepNames",
     "normalizeUTF8NFC", "normalizeUTF8NFD", "normalizeUTF8NFKC", "normalizeUTF8NFKD", "normalizeUTF8NFKCCasefold",
     "removeDiacriticsUTF8", "decodeHTMLComponent", "decodeXMLComponent", "encodeXMLComponent", "extractTextFromHTML",
+    "nullIf", "toNullable",
 ];
 
 /// Whether the result has the first argument's SimpleAggregateFunction. `alike`: all arguments are of its type.
@@ -86,7 +87,6 @@ pub(super) fn given_back(named: Type, result: &Type) -> Option<Type> {
         (None, Type::Array(item)) if matches!(&named, Type::Array(own) if own.without_simple() == **item) => {
             Some(named)
         }
-        (None, Type::Nullable(t)) if named.is_named() && *named.unnamed() == **t => Some(Type::nullable(named)),
         _ => (named.is_named() && named.unnamed() == result).then_some(named),
     }
 }

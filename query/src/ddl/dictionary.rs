@@ -399,8 +399,12 @@ fn as_written(t: &TableSchema) -> Result<ast::CreateDictionary> {
 pub(super) fn text(t: &TableSchema, multiline: bool) -> String {
     let Ok(mut d) = as_written(t) else { return String::new() };
     d.name = ast::TableName { database: Some(ast::Ident::new(&*t.database)), name: ast::Ident::new(&*t.name) };
-    let had = layout_of(&d);
-    if let Some(layout) = d.layout.as_mut().filter(|_| !had.is_empty()) {
+    // ClickHouse writes the complex form of a layout down, unless the key is one number.
+    let is_number = |key: &ast::Ident| {
+        t.column_named(&key.value).is_some_and(|c| c.ty.is_number() || c.ty.is_decimal() || c.ty.is_wide())
+    };
+    let (had, stays) = (layout_of(&d), matches!(d.primary_key.as_slice(), [only] if is_number(only)));
+    if let Some(layout) = d.layout.as_mut().filter(|_| !stays && !had.is_empty()) {
         layout.name = had.to_string();
     }
     // ALTER changes the table's, not that of the statement.

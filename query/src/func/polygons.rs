@@ -183,7 +183,7 @@ fn inside_type(args: &[Arg]) -> Result<Type> {
     let number = |t: &Type| t.is_number() || t.is_decimal();
     let point = |t: &Type| matches!(t, Type::Tuple(e) if e.len() == 2 && e.iter().all(|(_, t)| number(t)));
     let wrong = |text: String| Err(Error::new(Code::IllegalTypeOfArgument, text));
-    match &args[0].ty {
+    match args[0].ty.unnamed() {
         Type::Tuple(e) if e.len() != 2 => {
             let text = "Argument 1 for function pointInPolygon must have exactly two elements";
             return Err(Error::new(Code::BadArguments, text));

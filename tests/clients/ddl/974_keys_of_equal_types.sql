@@ -20,7 +20,15 @@ SELECT l.x, r.x FROM (SELECT true x) l FULL JOIN (SELECT 5 x) r USING x ORDER BY
 SELECT x, l.x, r.x FROM (SELECT [true] x) l LEFT JOIN (SELECT [1] x) r USING x;
 WITH RECURSIVE r AS (SELECT CAST(1 AS Decimal(10, 2)) x UNION ALL SELECT toInt32(2) FROM r WHERE x < 2) SELECT * FROM r;
 SELECT mapUpdate(map(1, true), map(2, 1)), mapUpdate(map('a', 1.5::Decimal(10, 2)), map('a', 2.5::Decimal(12, 2)));
-SELECT nullIf(p, p), nullIf(p, (2., 1.)), defaultValueOfArgumentType(p), toNullable(p), toNullable(p).1 FROM (SELECT (1, 2)::Point p);
+SELECT x + 1, toTypeName(x) FROM ten l RIGHT JOIN twelve r USING x ORDER BY ALL;
+SELECT k FROM (SELECT [true] k) a RIGHT JOIN (SELECT [1] k) b USING k FULL JOIN (SELECT [true] k) c USING k;
+CREATE TABLE renamed (y Decimal(12, 2), x Decimal(12, 2) ALIAS y + 1) ENGINE = MergeTree ORDER BY y;
+INSERT INTO renamed VALUES (0), (8);
+SELECT toString(x), y FROM ten l RIGHT JOIN renamed r USING x LEFT JOIN (SELECT 1 AS one) o ON one = y + 1 ORDER BY ALL;
+SELECT pointInPolygon(b.p, [(0, 0), (5, 0), (5, 5), (0, 5)]) AS inside FROM (SELECT (1., 2.) p) a LEFT JOIN (SELECT (1, 2)::Point p) b USING p SETTINGS join_use_nulls = 1;
+CREATE TABLE named (k SimpleAggregateFunction(any, LowCardinality(String))) ENGINE = Memory;
+INSERT INTO named VALUES ('a');
+SELECT count() FROM named a SEMI RIGHT JOIN named b USING k WHERE k IN ('a');
 CREATE TABLE j (id UInt8, x LowCardinality(Nullable(String))) ENGINE = Join(ANY, LEFT, id);
 INSERT INTO j VALUES (1, 'a'), (2, NULL);
 SELECT joinGetOrNull(j, 'x', toUInt8(number)), joinGetOrNull(j, 'x', 1) FROM numbers(3);

@@ -140,9 +140,22 @@ impl Binder<'_> {
                 names.push(name.clone());
             }
             let keys = keys.unwrap_or_else(|| (left.clone(), right.clone()));
+            let right = if way.optional == [true, false] { self.as_common(right, &ty, of_right)? } else { right };
             out.push(Using { name, item, ty, sides: [(left, stands), (right, vec![r])], keys });
         }
         Ok(out)
+    }
+
+    /// The key of a RIGHT JOIN: what is computed of it goes by the common type, and a header has its own.
+    fn as_common(&self, key: Expr, common: &Type, exprs: &mut Vec<(Col, Expr)>) -> Result<Expr> {
+        if key.ty == *common || !are_equal(&key.ty, common) {
+            return Ok(key);
+        }
+        // The list reads the table's columns, not those that it computes itself.
+        let listed = exprs.iter().find(|(column, _)| key.as_column() == Some(column.id));
+        let value = self.column_of(listed.map_or(&key, |(_, e)| e).clone(), common, exprs)?;
+        self.shown.borrow_mut().extend(value.as_column().map(|id| (id, key.ty)));
+        Ok(value)
     }
 
     /// The value in this type as a column that a plan computes.
