@@ -173,6 +173,14 @@ def test_sharding_keys_that_clickhouse_takes(ask):
     assert not any(errors), errors
 
 
+def test_a_circle_of_distributed_tables_that_no_statement_has_seen(ask):
+    """Like those that earlier builds have stored."""
+    made = "CREATE TABLE {} (a UInt8) ENGINE = Distributed(default, currentDatabase(), {})".format
+    for sql in (made("x", "y"), "DETACH TABLE x", made("y", "x"), "ATTACH TABLE x"):
+        assert ask(sql) == ("", None), sql
+    assert [statements.code_of(ask(sql)[1]) for sql in ("SELECT a FROM x", "INSERT INTO x VALUES (1)")] == [306, 306]
+
+
 def test_a_distributed_table_shows_its_names_as_texts(db):
     """As chDB does when it is given a cluster. Coroot and clickhouse_sinker look for the quotes."""
     d = db.database
