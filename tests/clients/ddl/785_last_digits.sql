@@ -50,8 +50,11 @@ SELECT * FROM summed FINAL ORDER BY k;
 
 -- Vectors.
 CREATE VIEW pairs AS SELECT arrayMap(i -> cityHash64(i, number) / 1e18 - 7, range(number + 1)) AS a, arrayMap(e -> 1 / e, a) AS b, a::Array(Float32) AS f, b::Array(Float32) AS g FROM numbers(70);
-SELECT arrayDotProduct(a, reverse(b)), L1Norm(a), L2Norm(a), L2SquaredNorm(b), L1Distance(a, b), L2Distance(a, b), LinfDistance(a, b), cosineDistance(a, b), L2Normalize(a)[1] FROM pairs;
-SELECT arrayDotProduct(f, reverse(g)), L1Norm(f), L2Norm(f), L2SquaredNorm(g), L1Distance(f, g), L2Distance(f, g), L2Distance(a, g) FROM pairs;
+SELECT arrayDotProduct(a, reverse(b)), L1Norm(a), L1Distance(a, b), L2Distance(a, b), LinfDistance(a, b), cosineDistance(a, b) FROM pairs;
+SELECT arrayDotProduct(f, reverse(g)), L1Norm(f), L1Distance(f, g), L2Distance(f, g), L2Distance(a, g) FROM pairs;
+-- Whether ClickHouse rounds the squares of a norm depends on the processor. These are exact, so that the order of adding alone decides.
+WITH f::Array(Float64) AS x, g::Array(Float64) AS y, arrayMap(e -> toFloat32(round(e * 300)), a) AS short
+SELECT L2Norm(x), L2SquaredNorm(y), L2Normalize(x)[1], L2Norm(short), L2SquaredNorm(short) FROM pairs;
 
 -- Elementary functions.
 SELECT sin(x), cos(x), exp(x), exp2(x), exp10(x), log(y), log2(y), log10(z), log1p(z), atan2(x, z), tanh(x / 50), asinh(x), acosh(z), sigmoid(x) FROM v(rows = 3000);

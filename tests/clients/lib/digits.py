@@ -2,7 +2,7 @@
 import re
 
 # Computed by other steps than ClickHouse's. Aggregates may have suffixes.
-FUNCTIONS = re.compile(r"""\b(a?tan | asin | acos | pow | power | erfc? | [tl]gamma | \w*Lp(Norm|Normalize|Distance)? | cosineDistance | distanceCosine
+FUNCTIONS = re.compile(r"""\b(a?tan | asin | acos | pow | power | erfc? | [tl]gamma | \w*Lp(Norm|Normalize|Distance)? | L2(Squared)?Norm(alize)? | normL2(Squared)? | normalizeL2 | cosineDistance | distanceCosine
     | color\w+ | h3\w*(Area|Edge(Angle|Length)|Boundary|ToGeo|PointDist)\w* | geoDistance | greatCircle\w+ | \w+Spherical | \w*perimeterCartesian
     | minSampleSize\w+ | financial\w+ | \w+[TUZ]Test\w* | (kolmogorovSmirnovTest | analysisOfVariance | anova | entropy | gini | skew)\w*
     | (contingency | cramersV | theilsU)\w* | timeSeries(Rate|Increase|Deriv|PredictLinear)ToGrid\w*)\(""", re.I | re.X)
