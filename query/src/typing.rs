@@ -169,6 +169,11 @@ pub(crate) fn are_equal(a: &Type, b: &Type) -> bool {
     }
 }
 
+/// Whether types are equal, or differ only in zones.
+pub(crate) fn are_alike(a: &Type, b: &Type) -> bool {
+    a.equals_but_for_zones(b) || are_equal(a, b)
+}
+
 fn each<'a, T>(types: &'a [Type], f: impl Fn(&'a Type) -> Option<T>) -> Option<Vec<T>> {
     types.iter().map(f).collect()
 }

@@ -65,7 +65,7 @@ pub(super) fn null_apart(part: Expr, ty: &Type, context: &EvalContext) -> Result
 
 /// A part of a key in its type; NULL stays. Stored texts may rely on floats being rounded, and on wide integers being cut.
 fn as_key(f: &ast::FunctionCall, part: Expr, ty: &Type, context: &EvalContext) -> Result<Expr> {
-    let ty = if part.ty.is_nullable() { Type::nullable(ty.clone()) } else { ty.clone() };
+    let ty = ty.nullable_like(&part.ty);
     let (from, to) = (part.ty.base(), ty.base());
     let must_fit = from.is_number() && to.is_integer() || is_number(from) && is_number(to) && !f.form.is_stored();
     if must_fit && from != to {

@@ -378,7 +378,7 @@ impl<'a> Binder<'a> {
             let arg = if plain == *want {
                 arg
             } else {
-                let ty = if arg.ty.is_nullable() { Type::nullable(want.clone()) } else { want.clone() };
+                let ty = want.nullable_like(&arg.ty);
                 super::coerce(arg, &ty, &self.env.context)?
             };
             out.push(arg);

@@ -12,18 +12,20 @@ use olly_types::{Result, Type};
 impl Binder<'_> {
     /// The type that a header has for a column.
     pub(super) fn shown_type(&self, column: &Output) -> Type {
-        match self.shown.borrow().get(&column.id) {
-            // An outer join or ROLLUP may have made it Nullable since.
-            Some(ty) if column.ty.is_nullable() && !ty.is_nullable() => Type::nullable(ty.clone()),
-            ty => ty.unwrap_or(&column.ty).clone(),
-        }
+        // An outer join or ROLLUP may have made it Nullable since.
+        self.shown.borrow().get(&column.id).unwrap_or(&column.ty).nullable_like(&column.ty)
+    }
+
+    /// Notes the type that is shown of a column.
+    pub(super) fn note_type(&self, column: &Expr, ty: Type) {
+        self.shown.borrow_mut().extend(column.as_column().map(|id| (id, ty)));
     }
 
     /// Notes the type that is shown of the column of a UNION, which is `first` in its first query.
     pub(super) fn note_first(&self, whole: &Output, first: &Output) {
         let ty = self.shown_type(first);
         if ty != whole.ty && are_equal(&ty, &whole.ty) {
-            self.shown.borrow_mut().insert(whole.id, ty);
+            self.note_type(&whole.expr(), ty);
         }
     }
 

@@ -76,7 +76,7 @@ impl Gathered {
     }
 }
 
-fn bytes(batch: &RecordBatch) -> u64 {
+pub(super) fn bytes(batch: &RecordBatch) -> u64 {
     batch.columns().iter().map(held_bytes).sum()
 }
 

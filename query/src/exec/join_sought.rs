@@ -3,10 +3,9 @@
 //! Invariant: both sides keep their order, and no row that may be a partner is left out.
 
 use super::QueryEnv;
-use super::gather::Gathered;
-use super::held::held_bytes;
+use super::gather::{self, Gathered};
 use super::join_index::Index;
-use super::join_table::{LEFT, RIGHT, Work, room};
+use super::join_table::{LEFT, RIGHT, Work};
 use arrow::array::{BooleanArray, RecordBatch};
 use arrow::compute::filter_record_batch;
 use arrow::datatypes::Schema;
@@ -32,18 +31,17 @@ struct Sought {
 
 impl Sought {
     fn new(work: Arc<Work>, right: &Schema, env: &QueryEnv) -> DfResult<Sought> {
-        let types = |on: &[[usize; 2]]| on.iter().map(|at| right.field(at[RIGHT]).data_type().clone()).collect();
-        let indexes = work.by.iter().map(|lookup| Index::new(types(&lookup.on))).collect::<Result<_, _>>()?;
+        let indexes = work.by.iter().map(|lookup| lookup.index(right)).collect::<DfResult<_>>()?;
         Ok(Sought { work, indexes, held: env.memory.empty() })
     }
 
-    fn add(&mut self, left: &RecordBatch) -> DfResult<()> {
+    /// Whether the query had the memory for these keys.
+    fn add(&mut self, left: &RecordBatch) -> DfResult<bool> {
         for (lookup, index) in self.work.by.iter().zip(&mut self.indexes) {
-            let ((keys, complete), before) = (lookup.keys(left, LEFT), index.bytes());
+            let (keys, complete) = lookup.keys(left, LEFT);
             index.add(&index.hashed(&keys)?, &complete, true);
-            room(&mut self.held, index.bytes().saturating_sub(before) as usize)?;
         }
-        Ok(())
+        Ok(self.held.resize(self.indexes.iter().map(Index::bytes).sum()).is_ok())
     }
 
     fn among(&self, right: &RecordBatch) -> DfResult<RecordBatch> {
@@ -72,11 +70,11 @@ pub(super) async fn narrowed(
             Some(Ok(batch)) => batch,
             end => break end,
         };
-        bytes += batch.columns().iter().map(held_bytes).sum::<u64>();
+        bytes += gather::bytes(&batch);
         // Where the query's memory is used up the join goes on without all this.
         let fits = ahead.rows + batch.num_rows() <= ROWS
             && bytes <= most
-            && sought.add(&batch).is_ok()
+            && sought.add(&batch)?
             && bytes + sought.held.bytes() <= most
             && ahead.push(batch.clone()).is_ok();
         if !fits {

@@ -17,7 +17,7 @@ use crate::plan::{Inequality, Join, Pick};
 use arrow::array::{Array, ArrayRef, BooleanArray, RecordBatch, RecordBatchOptions, UInt32Array, new_null_array};
 use arrow::buffer::BooleanBuffer;
 use arrow::compute::filter_record_batch;
-use arrow::datatypes::SchemaRef;
+use arrow::datatypes::{Schema, SchemaRef};
 use arrow::row::Rows;
 use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
@@ -47,6 +47,11 @@ pub(super) struct Lookup {
 }
 
 impl Lookup {
+    /// An index without rows, for the keys of a right side of these columns.
+    pub(super) fn index(&self, right: &Schema) -> DfResult<Index> {
+        Ok(Index::new(self.on.iter().map(|places| right.field(places[RIGHT]).data_type().clone()).collect())?)
+    }
+
     /// The keys of a batch of one side, and which rows have all of them: NULL has no partner.
     pub(super) fn keys(&self, batch: &RecordBatch, side: usize) -> (Vec<ArrayRef>, Vec<bool>) {
         let keys: Vec<ArrayRef> = self.on.iter().map(|places| Arc::clone(batch.column(places[side]))).collect();
@@ -158,8 +163,7 @@ impl Table {
         let mut pieces: Vec<_> = empty.columns().iter().map(|c| vec![new_null_array(c.data_type(), 1)]).collect();
         let mut table = Table { indexes: Vec::new(), columns: Vec::new(), rows: 1, held: env.memory.empty() };
         for lookup in &work.by {
-            let keys = lookup.on.iter().map(|places| empty.column(places[RIGHT]).data_type().clone());
-            table.indexes.push((Index::new(keys.collect())?, Sorted::new(&lookup.compared, &empty)?));
+            table.indexes.push((lookup.index(empty.schema_ref())?, Sorted::new(&lookup.compared, &empty)?));
         }
         while let Some(batch) = right.next().await {
             env.cancel.check().map_err(to_df)?;

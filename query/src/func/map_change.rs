@@ -8,7 +8,7 @@ use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::bind::call_named;
 use crate::expr::metered::array_of;
 use crate::expr::{internal, meter, metered};
-use crate::typing::{are_equal, common_type};
+use crate::typing::{are_alike, common_type};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, MapArray, make_comparator};
 use arrow::buffer::OffsetBuffer;
 use arrow::compute::SortOptions;
@@ -148,8 +148,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| {
             let bare = |a: &Arg| sides(&a.ty.without_inner_dictionaries(), "mapUpdate");
             let (one, two) = (bare(&a[0])?, bare(&a[1])?);
-            let fit = |a: &Type, b: &Type| a.equals_but_for_zones(b) || are_equal(a, b);
-            if !fit(&one.0, &two.0) || !fit(&one.1, &two.1) {
+            if !are_alike(&one.0, &two.0) || !are_alike(&one.1, &two.1) {
                 let text = "The Key And Value type of Map for function mapUpdate must be the same";
                 return Err(Error::new(Code::IllegalTypeOfArgument, text));
             }

@@ -34,6 +34,10 @@ impl Search<'_> {
             any_case: e.call("ilike").is_some(),
         })
     }
+
+    fn goes_with(&self, other: &Search<'_>) -> bool {
+        self.any_case == other.any_case && self.text.key() == other.text.key()
+    }
 }
 
 /// The expression with such searches joined, wherever they stand in it; None where it has none.
@@ -47,15 +51,13 @@ fn rewritten(e: &Expr) -> Expr {
     e.rewrite(&mut |part| {
         let ExprKind::Call { function, args } = &part.kind else { return None };
         (function.name == "or").then(|| {
-            let sought = |term| Search::of(term).map(|search| (search.text.key(), search.any_case));
-            let terms: Vec<_> = args.iter().map(|term| (term, sought(term))).collect();
-            let runs = terms.chunk_by(|a, b| a.1.is_some() && a.1 == b.1).flat_map(|run| run.chunks(MOST));
+            let terms: Vec<_> = args.iter().map(|term| (term, Search::of(term))).collect();
+            let runs = terms.chunk_by(|a, b| matches!((&a.1, &b.1), (Some(a), Some(b)) if a.goes_with(b)));
             let mut args = Vec::new();
-            for run in runs {
-                let run: Vec<&Expr> = run.iter().map(|(term, _)| *term).collect();
-                match as_one(&run) {
+            for run in runs.flat_map(|run| run.chunks(MOST)) {
+                match as_one(run) {
                     Some(one) => args.push(one),
-                    None => args.extend(run.into_iter().map(rewritten)),
+                    None => args.extend(run.iter().map(|(term, _)| rewritten(term))),
                 }
             }
             match <[Expr; 1]>::try_from(args) {
@@ -67,12 +69,13 @@ fn rewritten(e: &Expr) -> Expr {
 }
 
 /// A call of `match` for searches of one text and one kind.
-fn as_one(run: &[&Expr]) -> Option<Expr> {
-    let first = run.first().filter(|_| run.len() >= FEWEST)?;
-    let Search { text, any_case, .. } = Search::of(first)?;
-    let mut pattern = String::from(if any_case { "(?i)" } else { "" });
-    for term in run {
-        for c in Search::of(term)?.word.chars() {
+fn as_one(run: &[(&Expr, Option<Search<'_>>)]) -> Option<Expr> {
+    let (first, Some(Search { text, any_case, .. })) = run.first().filter(|_| run.len() >= FEWEST)? else {
+        return None;
+    };
+    let mut pattern = String::from(if *any_case { "(?i)" } else { "" });
+    for (_, search) in run {
+        for c in search.as_ref()?.word.chars() {
             let _ = write!(pattern, "\\x{{{:x}}}", u32::from(c));
         }
         pattern.push('|');

@@ -132,6 +132,10 @@ impl Type {
             t => Type::Nullable(Arc::new(t)),
         }
     }
+    /// This type, and Nullable if `other` is.
+    pub fn nullable_like(&self, other: &Type) -> Type {
+        if other.is_nullable() && !self.is_nullable() { Type::nullable(self.clone()) } else { self.clone() }
+    }
     pub fn low_cardinality(inner: Type) -> Type {
         Type::LowCardinality(Arc::new(inner))
     }

@@ -248,7 +248,7 @@ impl Binder<'_> {
         let mut add = |batch: arrow::array::RecordBatch| -> Result<bool> {
             let mut columns = Vec::with_capacity(want.len());
             for ((ty, array), want) in types.iter().zip(batch.columns()).zip(want) {
-                let ty2 = if ty.is_nullable() { Type::nullable(want.clone()) } else { want.clone() };
+                let ty2 = want.nullable_like(ty);
                 columns.push(crate::func::coerce::coerce(array, ty, &ty2)?);
             }
             if batch.num_rows() > 0 {

@@ -7,7 +7,7 @@ use crate::bind::{Binder, Scope, Source, call_named, cast, coerce};
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, Join};
 use crate::sql::ast;
-use crate::typing::{are_equal, common_type};
+use crate::typing::{are_alike, are_equal, common_type};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashSet;
 
@@ -41,11 +41,6 @@ pub(super) fn has_dot(column: &ast::Expr) -> bool {
 pub(super) fn is_renamed(column: &ast::Expr) -> bool {
     let ast::ExprKind::Identifier(parts) = &column.kind else { return false };
     column.alias.as_ref().is_some_and(|alias| !matches!(parts.as_slice(), [own] if own.value == alias.value))
-}
-
-/// Whether a key keeps its own type beside the common one: a time its zone, a Bool its name.
-fn stays(own: &Type, common: &Type) -> bool {
-    own.equals_but_for_zones(common) || are_equal(own, common)
 }
 
 impl Binder<'_> {
@@ -113,8 +108,9 @@ impl Binder<'_> {
             for &(t, c) in &stands {
                 let e = self.source_column(s, t, c)?;
                 // An earlier join may have no row of its table.
-                let own = if e.ty.is_nullable() && !ty.is_nullable() { Type::nullable(ty.clone()) } else { ty.clone() };
-                if !stays(&e.ty, &own) {
+                let own = ty.nullable_like(&e.ty);
+                // A time keeps its zone, a Bool its name.
+                if !are_alike(&e.ty, &own) {
                     let e = self.column_of(cut(e, &own)?, &own, of_left)?;
                     s.changed.insert((t, c), e);
                 } else if is_computed(&e) {
@@ -128,7 +124,7 @@ impl Binder<'_> {
                 Some(value) => self.column_of(cut(value, &ty)?, &ty, of_left)?,
                 None => column(s)?,
             };
-            let right = match stays(&right.ty, &ty) {
+            let right = match are_alike(&right.ty, &ty) {
                 true if !is_computed(&right) => right,
                 true => self.column_of(right.clone(), &right.ty, of_right)?,
                 false => self.column_of(cut(right, &ty)?, &ty, of_right)?,
@@ -154,7 +150,7 @@ impl Binder<'_> {
         // The list reads the table's columns, not those that it computes itself.
         let listed = exprs.iter().find(|(column, _)| key.as_column() == Some(column.id));
         let value = self.column_of(listed.map_or(&key, |(_, e)| e).clone(), common, exprs)?;
-        self.shown.borrow_mut().extend(value.as_column().map(|id| (id, key.ty)));
+        self.note_type(&value, key.ty);
         Ok(value)
     }
 
@@ -172,7 +168,7 @@ impl Binder<'_> {
     /// Of the two columns of a FULL JOIN's USING the one whose table has a row. They are equal where both have.
     pub(super) fn either(&self, l: Expr, r: Expr, common: &Type) -> Result<Expr> {
         let context = &self.env.context;
-        let common = if l.ty.is_nullable() && !common.is_nullable() { &Type::nullable(common.clone()) } else { common };
+        let common = &common.nullable_like(&l.ty);
         let l = if are_equal(&l.ty, common) { coerce(l, common, context)? } else { l };
         let ty = l.ty.clone();
         let default = Expr::literal(Value::default_of(&ty), ty.clone());
