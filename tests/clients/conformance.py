@@ -1,9 +1,9 @@
 """How far OllyStack's answers are ClickHouse's: `make conformance` (ARGS="--seed 7 --queries 1000000").
 
-    python tests/clients/conformance.py [--seed N] [--cases N] [--first N] [--queries N] [--logic N] [--types N] [--function NAME] [--fresh] [--large] [--itself] [--learn] [--log FILE]
+    python tests/clients/conformance.py [--seed N] [--cases N] [--first N] [--queries N] [--logic N] [--types N] [--variants N] [--function NAME] [--fresh] [--large] [--itself] [--learn] [--log FILE]
 
 Random calls of each function over its argument types (--cases of each) and calls with each type in each place, random queries over the seeded tables,
-checks by logic alone, and operators, casts and clauses on each pair of types (--types: the first so many of these statements).
+checks by logic alone, variants of the queries of the tests (for defects alone), and operators, casts and clauses on each pair of types (--types: the first so many of these statements).
 A run that is ended goes on where it was: the folder of the target keeps how far each seed is and what was found, which is asked again
 first. More of a seed's queries are had by a greater number; runs that begin at other ones (--first) may go side by side.
 Prints what differs, made small, and at the end the counts; ends with 1
@@ -32,7 +32,7 @@ SAID_EACH = 30  # seconds
 
 def arguments():
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    for name, number in (("seed", 1), ("cases", 200), ("first", 0), ("queries", 300_000), ("logic", 20_000), ("types", len(type_pairs.statements()))):
+    for name, number in (("seed", 1), ("cases", 200), ("first", 0), ("queries", 300_000), ("logic", 20_000), ("variants", 100_000), ("types", len(type_pairs.statements()))):
         parser.add_argument(f"--{name}", type=int, default=number)
     parser.add_argument("--function", action="append", default=[])
     parser.add_argument("--log", type=argparse.FileType("a", bufsize=1))
@@ -46,7 +46,7 @@ class State:
 
     def __init__(self, path, fresh, first):
         self.path = path
-        self.kept = {"functions": {}, "queries": first // conform.CHUNK, "logic": 0, "types": 0, "count": {}, "findings": []}
+        self.kept = {"functions": {}, "queries": first // conform.CHUNK, "logic": 0, "types": 0, "variants": 0, "count": {}, "findings": []}
         if path.exists() and not fresh:
             self.kept |= json.loads(path.read_text(encoding="utf-8"))
 
@@ -61,7 +61,7 @@ class State:
 def steps(options, suite, kept):
     """(what to say of it, what to do) until all that was asked for is done. Areas take turns, so that an ended run has seen of each."""
     functions = [n for n in suite.functions if kept["functions"].get(n, 0) < options.cases and (not options.function or n in options.function)]
-    chunks = {area: 0 if options.function else -(-getattr(options, area) // conform.CHUNK) for area in ("queries", "logic", "types")}
+    chunks = {area: 0 if options.function else -(-getattr(options, area) // conform.CHUNK) for area in ("queries", "logic", "types", "variants")}
     while functions or any(kept[area] < chunks[area] for area in chunks):
         for name in functions[:5]:
             suite.call(name, options.cases, each_type=True)

@@ -17,6 +17,7 @@ CASES = 10  # calls of each function
 QUERIES = 5000
 AS_OF_LARGE = 1500  # of these, again by the plans of large tables
 LOGIC = 300
+VARIANTS = 3000
 # The calls of a seed follow from the columns that there are; `make conformance` has these too.
 WIDE = ("u128", "i256")
 
@@ -34,9 +35,9 @@ def suite(corpus_client, peer):
     return suite_of(corpus_client, peer)
 
 
-def judge(suite, area, least):
+def judge(suite, area, least, good="equal"):
     print(*suite.summary(), f"seed {SEED}", sep="\n")
-    assert suite.count[area]["equal"] > least, "hardly anything that both answer"
+    assert suite.count[area][good] > least, "hardly anything that both answer"
     wrong = [f"{f['kind'].upper()}: {'; '.join(f['sql'])}\n    {f['why']}" for f in suite.findings if f["area"] == area]
     assert not wrong, f"{len(wrong)} differences:\n" + "\n".join(wrong)
 
@@ -75,6 +76,12 @@ def test_logic(suite):
     for chunk in range(LOGIC // conform.CHUNK):
         suite.logic(chunk)
     judge(suite, "logic", LOGIC // 2)
+
+
+def test_variants(suite):
+    for chunk in range(VARIANTS // conform.CHUNK):
+        suite.variants(chunk)
+    judge(suite, "variants", VARIANTS // 2, "answered")
 
 
 def test_a_kept_answer_is_asked_again_before_it_counts_as_a_difference(corpus_client, peer, tmp_path):

@@ -525,7 +525,11 @@ impl TableSchema {
     }
     /// Rows of one of ClickHouse's granules, at least 1. The store has its own.
     pub fn index_granularity(&self) -> u64 {
-        self.setting("index_granularity").and_then(|n| n.parse::<u64>().ok()).unwrap_or(8192).max(1)
+        self.number("index_granularity", 8192).max(1)
+    }
+    /// One of the CREATE's SETTINGS that is a whole number.
+    pub fn number(&self, setting: &str, default: u64) -> u64 {
+        self.setting(setting).and_then(|n| n.parse().ok()).unwrap_or(default)
     }
     /// Whether the CREATE's SETTINGS turn on what is off without them.
     pub fn is_on(&self, setting: &str) -> bool {

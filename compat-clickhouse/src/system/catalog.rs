@@ -333,7 +333,7 @@ fn indexes(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 s(&i.name),
                 s(i.family()),
                 s(&i.kind),
-                s(olly_query::ddl::key_list(&i.expression)),
+                s(olly_query::ddl::index_list(&t, i)),
                 Value::Int(0),
                 u(i.granularity),
                 u(0u64),

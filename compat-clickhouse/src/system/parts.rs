@@ -144,10 +144,6 @@ pub(super) fn share(bytes: u64, (rows, all): (u64, u64)) -> u64 {
     (u128::from(bytes) * u128::from(rows) / u128::from(all.max(1))) as u64
 }
 
-fn setting(t: &TableSchema, name: &str, default: u64) -> u64 {
-    t.setting(name).and_then(|n| n.parse().ok()).unwrap_or(default)
-}
-
 /// How many parts `system.parts` has of a table, and their marks.
 pub(super) fn parts_and_marks(cx: &SystemContext<'_>, t: &TableSchema) -> Result<(u64, u64)> {
     let parts = listed_of(cx, t)?;
@@ -224,15 +220,13 @@ impl Listed {
             in_memory: (p.rows.rows - flushed, memory.0),
         };
         let bytes = place.bytes(sum(|p| p.bytes_on_disk), memory.1);
-        // Small parts have one file for all columns, unless the table's settings want one for each.
-        let small = bytes < setting(t, "min_bytes_for_wide_part", 10 << 20);
         let is_dated = time_column(t).is_some_and(|c| c.ty == Type::Date);
         Listed {
             partition: shown(&p.rows.partition, &t.partition_types()),
             partition_id: p.rows.partition_id.to_string(),
             name: p.name(),
-            kind: if small || p.rows.rows < setting(t, "min_rows_for_wide_part", 0) { "Compact" } else { "Wide" },
-            marks: p.granules(t) + 1,
+            kind: if p.is_compact(t, bytes) { "Compact" } else { "Wide" },
+            marks: p.marks(t, bytes),
             rows: p.rows.rows,
             bytes,
             uncompressed: place.bytes(sum(|p| p.uncompressed_bytes), memory.1),

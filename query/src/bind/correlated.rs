@@ -5,12 +5,14 @@
 //! would, the subquery is refused by name.
 
 use super::aggregate::by_rows;
+use super::case::flag;
 use super::column::place;
 use super::common_terms::with_common_keys;
 use super::dependent::reads;
 use super::join::{Way, made};
 use super::marks::unmarked;
 use super::once::{is_closed, is_repeatable};
+use super::select::join_arrays;
 use super::{Binder, Outer, Scope, SourceColumn, Target};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind, may_fail};
@@ -38,6 +40,10 @@ pub(crate) struct Attached {
 }
 
 impl Attached {
+    pub(super) fn is_read_by(&self, e: &Expr) -> bool {
+        e.columns().iter().any(|id| self.gives.contains(id))
+    }
+
     /// What it reads of the rows around it.
     pub(super) fn reads(&self) -> Vec<(ColId, Expr)> {
         let value = |(id, column): (ColId, Expr)| (id, self.computed.get(&id).cloned().unwrap_or(column));
@@ -261,6 +267,26 @@ impl Binder<'_> {
         }
         s.attached.push(subquery);
         Ok(())
+    }
+
+    /// The same as [`Self::join_subqueries`] behind some calls of `arrayJoin`, of which one may be over the answer of a subquery.
+    pub(super) fn join_arrays_and_subqueries(
+        &self,
+        mut plan: Plan,
+        calls: Vec<(ColId, String, Expr)>,
+        condition: Option<&Expr>,
+        s: &mut Scope<'_>,
+    ) -> Result<Plan> {
+        for call in calls {
+            // Those up to it were bound before the call, and so read the items of earlier calls alone.
+            if let Some(last) = s.attached.iter().rposition(|subquery| subquery.is_read_by(&call.2)) {
+                let later = s.attached.split_off(last + 1);
+                plan = self.join_subqueries(plan, Some(&flag(true)), s)?;
+                s.attached = later;
+            }
+            plan = join_arrays(plan, vec![call]);
+        }
+        self.join_subqueries(plan, condition, s)
     }
 
     /// The rows with what their subqueries have for them. `condition`: what these rows must meet afterwards, while later clauses are

@@ -287,14 +287,7 @@ impl Scope<'_> {
 pub(super) fn made_of_groups(s: &Scope<'_>) -> BTreeSet<ColId> {
     let windows = s.windows.iter().map(|w| w.column.id);
     let untold = s.grouped.as_ref().and_then(|grouped| grouped.untold);
-    let mut made: BTreeSet<ColId> = s.aggs.iter().map(|(id, _, _)| *id).chain(windows).chain(untold).collect();
-    // Each call of arrayJoin stands behind those that it reads.
-    for (id, _, array) in &s.pending {
-        if array.columns().iter().any(|c| made.contains(c)) {
-            made.insert(*id);
-        }
-    }
-    made
+    s.with_items(s.aggs.iter().map(|(id, _, _)| *id).chain(windows).chain(untold).collect())
 }
 
 /// Keys of GROUP BY ALL: the largest expressions of the list without aggregates and window functions. Parts that only the binder

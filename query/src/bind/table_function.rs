@@ -211,7 +211,7 @@ impl Binder<'_> {
         match (read, described) {
             (Err(e), Some(structure)) if e.code == Code::CannotParseText => self.computed(&structure, &data, alias),
             (block, _) => {
-                let mut block = block?;
+                let mut block = self.unless_described(block)?.unwrap_or_else(|| Block::without_rows(&wanted));
                 self.as_wanted(&mut block, &wanted)?;
                 held.resize(block.bytes())?;
                 self.env.hold(held);

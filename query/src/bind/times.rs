@@ -40,7 +40,7 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
             let seconds = call("plus", &[&midnight, &call("toDecimal128", &[time, &scale])?])?;
             let sum = call("toDateTime64", &[&seconds, &scale])?;
             let narrow = matches!((day.ty.base(), time.ty.base()), (Type::Date, Type::Time(None)));
-            if narrow { call("toDateTime", &[&sum])? } else { sum }
+            super::as_call_of(if narrow { call("toDateTime", &[&sum])? } else { sum }, args, context)?
         }
         ("plus" | "minus", [moment, time]) | ("plus", [time, moment])
             if is_time(moment) && *time.ty.base() == Type::Time(None) =>

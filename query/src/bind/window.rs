@@ -9,6 +9,7 @@ use crate::plan::{AggCall, Col, ColId, SortKey};
 use crate::sql::ast;
 use crate::window::{Bound, Frame, FramesOf, Unit, check, limits};
 use olly_types::{Code, Error, Result, Type, Value};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// A call over a window.
@@ -42,9 +43,20 @@ pub(crate) struct Window {
 }
 
 impl Scope<'_> {
-    /// Whether a column is one of a window function.
+    /// Whether a column is one of a window function, or has the items of an `arrayJoin` over one.
     pub fn of_window(&self, column: ColId) -> bool {
-        self.windows.iter().any(|w| w.column.id == column)
+        !self.windows.is_empty() && self.with_items(self.windows.iter().map(|w| w.column.id).collect()).contains(&column)
+    }
+
+    /// Some columns, and those of the calls of `arrayJoin` over them.
+    pub(super) fn with_items(&self, mut columns: BTreeSet<ColId>) -> BTreeSet<ColId> {
+        // Each call stands behind those that it reads.
+        for (id, _, array) in &self.pending {
+            if array.columns().iter().any(|c| columns.contains(c)) {
+                columns.insert(*id);
+            }
+        }
+        columns
     }
 }
 

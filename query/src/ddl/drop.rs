@@ -202,7 +202,7 @@ fn truncate(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<()> {
         return Err(Error::new(Code::NotImplemented, text));
     }
     droppable(env, table)?;
-    env.shared.mutations.merged(env.session.tenant.tenant, table.id, 0);
+    env.shared.mutations.truncated(env.session.tenant.tenant, table.id);
     env.shared.parts.dropped(env.session.tenant.tenant, table.id, &Partitions::All, false);
     env.shared.runtime.clone().block_on(env.shared.proposer.truncate(table.id))
 }

@@ -71,12 +71,12 @@ pub use function::create_function_text;
 pub(crate) use keys::is_drawn_anew;
 pub use keys::{is_volatile, parts as key_parts};
 pub use projection::{projection_keys, projection_text};
-pub(crate) use readers::{identifies_rows, in_key, inputs, reads_column};
+pub(crate) use readers::{identifies_rows, in_key, inputs, reads_column, without_alias_columns};
 pub use readers::{key_reads, reads};
 pub use show::default_text;
 pub(crate) use subcolumns::subcolumns;
 pub(crate) use temporary::is_of_session;
-pub use text::{create_database_text, create_table_text, engine_full, key_list, shown_keys};
+pub use text::{create_database_text, create_table_text, engine_full, index_list, shown_keys};
 pub(crate) use ttl::{
     fallible_terms as fallible_terms_of_ttl, may_fail as ttl_may_fail, terms as terms_of_ttl, time_of_all_rows,
 };

@@ -3,10 +3,10 @@
 use super::subcolumns::subcolumns;
 use super::ttl;
 use crate::insert::nested_of;
-use crate::sql::expression_of;
-use crate::sql::rewrite::{columns_read, inline_aliases, is_within};
-use olly_types::ColumnId;
-use olly_types::schema::{ColumnDef, TableSchema};
+use crate::sql::rewrite::{columns_read, drop_aliases, expand_aliases, inline_aliases, is_within};
+use crate::sql::{ast, expression_of};
+use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
+use olly_types::{ColumnId, Result};
 use std::sync::Arc;
 
 /// Spares parsing, which is asked for every pair of columns: a name is written as it is but for escapes and quotes around its parts.
@@ -61,6 +61,23 @@ pub(crate) fn inputs<'t>(t: &'t TableSchema, mut texts: Vec<&'t str>) -> Vec<&'t
     read
 }
 
+/// An expression over a table's columns with what its ALIAS columns stand for in their places.
+///
+/// # Errors
+/// Those of syntax; 168 where that makes too much of it.
+pub(crate) fn without_alias_columns(t: &TableSchema, text: &str) -> Result<ast::Expr> {
+    let mut all = vec![expression_of(text)?];
+    for column in inputs(t, vec![text]).into_iter().filter(|c| c.default_kind == DefaultKind::Alias) {
+        let mut value = expression_of(column.default.as_deref().unwrap_or_default())?;
+        inline_aliases(&mut value)?;
+        all.push(ast::Expr { alias: Some(Box::new(ast::Ident::new(&*column.name))), ..value });
+    }
+    expand_aliases(&mut all)?;
+    let mut e = all.swap_remove(0);
+    drop_aliases(&mut e);
+    Ok(e)
+}
+
 /// Whether a key holds the column, itself or in an expression.
 pub fn key_reads(t: &TableSchema, key: &[ColumnId], column: &ColumnDef) -> bool {
     let is_read = |text: &str| reads_column(&t.columns, text, column);
@@ -92,8 +109,7 @@ pub(crate) fn identifies_rows(t: &TableSchema, column: &ColumnDef) -> bool {
 
 /// Whether a MATERIALIZED column reads it, itself or through an ALIAS.
 pub(super) fn is_materialized_from(t: &TableSchema, column: &ColumnDef) -> bool {
-    let mut made =
-        t.columns.iter().filter(|c| c.default_kind == olly_types::schema::DefaultKind::Materialized && !c.hidden);
+    let mut made = t.columns.iter().filter(|c| c.default_kind == DefaultKind::Materialized && !c.hidden);
     made.any(|c| c.default.as_deref().is_some_and(|text| reads(text, &column.name)))
         || !crate::bind::changed::made_of(t, std::iter::once(column.id)).is_empty()
 }

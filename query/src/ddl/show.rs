@@ -67,7 +67,7 @@ pub fn describe(env: &Arc<QueryEnv>, d: &ast::Describe) -> Result<Outcome> {
             if let Some(columns) = told_columns(env, f)? {
                 return described(env, names, columns.iter().map(description).collect());
             }
-            let (_, source) = with_binder(env, |b| b.table_function(f, None))?;
+            let source = with_binder(env, |b| b.described_function(f))?;
             let given = source.columns.into_iter().filter(|c| c.asterisk).zip(1..);
             let given: Vec<ColumnDef> = given.map(|(c, id)| ColumnDef::plain(id, &c.name, c.ty)).collect();
             let columns = with_binder(env, |b| b.declared_columns(f, &given))?;

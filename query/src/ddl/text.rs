@@ -4,14 +4,15 @@
 
 use super::create::key_text;
 use super::projection::projection_text;
+use super::readers::without_alias_columns;
 use crate::engine::Settings;
 use crate::sql::display::{
-    format_bare, format_elements, format_expr, format_statement, quote_ident, write_ident, write_string,
+    format_bare, format_elements, format_expr, format_statement_with, quote_ident, write_ident, write_string,
 };
 use crate::sql::{MAX_STORED_SIZE, ParseOptions, ast, expression_of, parse_statement};
 use olly_types::catalog::Database;
 use olly_types::port::CatalogView;
-use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableRef, TableSchema, ViewDef};
+use olly_types::schema::{ColumnDef, DefaultKind, Engine, IndexDef, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result};
 use std::collections::BTreeMap;
 use uuid::Uuid;
@@ -26,7 +27,9 @@ pub fn create_table_text(t: &TableSchema, multiline: bool, settings: &Settings, 
         super::dictionary::text(t, multiline)
     } else if multiline {
         let line = create_table_line(t, inner.as_deref());
-        parse_statement(line.as_bytes(), ParseOptions::stored()).map_or(line, |parsed| format_statement(&parsed, true))
+        let one_line_types = settings.get("print_pretty_type_names") == Some("0");
+        let parsed = parse_statement(line.as_bytes(), ParseOptions::stored());
+        parsed.map_or(line, |parsed| format_statement_with(&parsed, true, one_line_types))
     } else {
         create_table_line(t, inner.as_deref())
     };
@@ -258,8 +261,13 @@ pub fn engine_full(t: &TableSchema) -> String {
 }
 
 /// The expressions of a key or an index without the parentheses around several.
-pub fn key_list(text: &str) -> String {
+fn key_list(text: &str) -> String {
     expression_of(text).map_or_else(|_| text.to_string(), |e| key_text(&e))
+}
+
+/// The expressions of an index as system tables have them.
+pub fn index_list(t: &TableSchema, index: &IndexDef) -> String {
+    without_alias_columns(t, &index.expression).map_or_else(|_| index.expression.clone(), |e| key_text(&e))
 }
 
 /// The sorting and the primary key as `system.tables` has them: what descends as a whole is one part there.

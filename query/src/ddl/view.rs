@@ -93,18 +93,26 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     replaceable(env, present.as_deref())?;
     let (replaced, mut steps) = (present.as_ref().map(|t| t.table_ref()), Vec::new());
     if v.materialized {
-        let leaves_out = env.settings.bool_or("allow_materialized_view_with_bad_select", false)?;
+        let is_lenient = env.settings.bool_or("allow_materialized_view_with_bad_select", false)?;
         let fits = |target: &TableSchema| {
-            let kept = given.iter().filter(|c| !leaves_out || target.column_named(&c.name).is_some());
+            let kept = given.iter().filter(|c| !is_lenient || target.column_named(&c.name).is_some());
             takes(target, &kept.cloned().collect::<Vec<_>>())?;
             converts(env, target, &given)
         };
         let target = match &v.to {
             Some(to) => {
                 let database = to.database.as_ref().map(|d| d.value.as_str());
-                let target = crate::bind::table::find_table(env, database, &to.name.value)?;
-                fits(&target)?;
-                target.table_ref()
+                let named =
+                    TableRef { database: database.unwrap_or(&env.database).into(), name: to.name.value.as_str().into() };
+                match crate::bind::table::find_table(env, database, &to.name.value) {
+                    Err(_) if is_lenient && named == schema.table_ref() => {
+                        let text = format!("Materialized view {named} cannot point to itself");
+                        return Err(Error::new(Code::BadArguments, text));
+                    }
+                    // Inserts fail until it is made, as after it was dropped.
+                    Err(e) if is_lenient && matches!(e.code, Code::UnknownTable | Code::UnknownDatabase) => named,
+                    found => found.and_then(|target| fits(&target).map(|()| target.table_ref()))?,
+                }
             }
             None => {
                 let inner = inner_table(env, v, &schema)?;

@@ -78,6 +78,11 @@ impl Mutations {
             self.1.lock().insert((tenant, table), rows);
         }
     }
+    /// A table is emptied: none of its rows is merged any more, and the mutations that are done are forgotten.
+    pub fn truncated(&self, tenant: TenantId, table: TableId) {
+        self.merged(tenant, table, 0);
+        self.0.lock().1.retain(|_, m| m.table != table || m.tenant != tenant || m.finished.is_none());
+    }
     /// Forgets what was noted of tables that were dropped.
     pub fn dropped(&self, tables: &[TableId]) {
         self.1.lock().retain(|(_, table), _| !tables.contains(table));

@@ -78,6 +78,10 @@ pub fn time_column(table: &TableSchema) -> Option<&ColumnDef> {
     found.pop().filter(|_| found.is_empty())
 }
 
+fn are_granules_adaptive(table: &TableSchema) -> bool {
+    table.number("index_granularity_bytes", 10 << 20) > 0
+}
+
 /// A part.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShownPart {
@@ -100,9 +104,21 @@ impl ShownPart {
     pub fn data_version(&self) -> u64 {
         if self.mutation > 0 { self.mutation } else { self.blocks.0 }
     }
-    /// As many as ClickHouse makes of narrow rows.
-    pub fn granules(&self, table: &TableSchema) -> u64 {
-        self.rows.rows.div_ceil(table.index_granularity())
+    /// Whether it has one file for all columns, as small parts have unless the table's settings want one for each.
+    pub fn is_compact(&self, table: &TableSchema, bytes: u64) -> bool {
+        let is_small = bytes < table.number("min_bytes_for_wide_part", 10 << 20)
+            || self.rows.rows < table.number("min_rows_for_wide_part", 0);
+        is_small && are_granules_adaptive(table)
+    }
+    /// As many as ClickHouse makes of narrow rows. In a compact part less than half of one joins the one before it.
+    pub fn granules(&self, table: &TableSchema, bytes: u64) -> u64 {
+        let (rows, size) = (self.rows.rows, table.index_granularity());
+        let is_joined = rows > size && rows % size < size.div_ceil(2) && self.is_compact(table, bytes);
+        if is_joined { rows / size } else { rows.div_ceil(size) }
+    }
+    /// One for each granule, and one for the end of the last where they may differ in size.
+    pub fn marks(&self, table: &TableSchema, bytes: u64) -> u64 {
+        self.granules(table, bytes) + u64::from(are_granules_adaptive(table))
     }
     /// About the memory that it takes.
     fn bytes(&self) -> usize {

@@ -7,7 +7,6 @@ use super::QueryEnv;
 use super::prune::{Named, predicates};
 use crate::bind::Binder;
 use crate::expr::{Expr, ExprKind};
-use crate::sql::expression_of;
 use datafusion::logical_expr::Expr as DfExpr;
 use olly_types::port::{Access, ScanColumn};
 use olly_types::schema::{IndexDef, TableSchema};
@@ -110,7 +109,7 @@ fn key(env: &Arc<QueryEnv>, schema: &TableSchema, list: &str) -> Result<Vec<Part
     let stored = schema.declared_stored();
     let (ids, visible): (Vec<u32>, Vec<(String, Type)>) =
         stored.map(|c| (c.id.0, (c.name.to_string(), c.ty.clone()))).unzip();
-    let list = expression_of(&format!("tuple({list})"))?;
+    let list = crate::ddl::without_alias_columns(schema, &format!("tuple({list})"))?;
     let mut out = Vec::new();
     for part in crate::ddl::key_parts(&list) {
         let bound = Binder::new(env, None).standalone(part, &visible)?;

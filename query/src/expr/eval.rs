@@ -356,7 +356,7 @@ fn by_keys(results: &ArrayRef, dictionary: &DictionaryArray<UInt32Type>, ty: &Ty
 
 /// A column without its outer LowCardinality.
 fn plain(column: &Column, ty: &Type) -> Result<Column> {
-    let unpack = |a: &ArrayRef| match ty {
+    let unpack = |a: &ArrayRef| match ty.unnamed() {
         Type::LowCardinality(t) => metered::cast(a, &t.carrier()).map_err(internal),
         _ => Ok(Arc::clone(a)),
     };

@@ -6,12 +6,14 @@ use super::composed::{evaluate, type_of};
 use super::num::*;
 use super::order::By;
 use super::selection::select;
-use super::{Arg, Call, Column, EvalContext, Function, LowCardinality};
+use super::{Arg, Call, Column, EvalContext, Function, LowCardinality, Nulls};
 use crate::bind::call_named;
 use crate::expr::{Expr, internal, meter, metered};
 use arrow::array::{Array, ArrayRef, BooleanArray, ListArray, UInt32Array};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::cmp::Ordering;
+
+const LIMITED: Function = Function { lambda_parameters: Some(behind_limit), nulls: Nulls::Propagate, ..HIGHER };
 
 pub const FUNCTIONS: &[Function] = &[
     Function {
@@ -96,47 +98,44 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "arrayPartialSort",
         volatile: Some(true),
-        lambda_parameters: Some(behind_limit),
         syntax: "arrayPartialSort([x -> …,] n, a, …)",
         description: "The n least elements (of the function's values) in ascending order, then the others in any.",
         examples: &["SELECT arrayPartialSort(2, [5, 9, 1, 3])"],
         infer: |a| partial_type(a, "arrayPartialSort"),
         eval: |c| Limited::of(c)?.sorted(c.result, false),
-        ..HIGHER
+        ..LIMITED
     },
     Function {
         name: "arrayPartialReverseSort",
         volatile: Some(true),
-        lambda_parameters: Some(behind_limit),
         syntax: "arrayPartialReverseSort([x -> …,] n, a, …)",
         description: "The n largest elements (of the function's values) in descending order, then the others in any.",
         examples: &["SELECT arrayPartialReverseSort(2, [5, 9, 1, 3])"],
         infer: |a| partial_type(a, "arrayPartialReverseSort"),
         eval: |c| Limited::of(c)?.sorted(c.result, true),
-        ..HIGHER
+        ..LIMITED
     },
     Function {
         name: "arrayTopK",
-        lambda_parameters: Some(behind_limit),
         syntax: "arrayTopK([x -> …,] n, a, …)",
         description: "The n largest elements (of the function's values) in descending order, without NULLs.",
         examples: &["SELECT arrayTopK(3, [1, 5, 2, 7, 3])"],
         infer: |a| first_type(a, "arrayTopK"),
         eval: |c| first_of_order(c, true, "arrayTopK"),
-        ..HIGHER
+        ..LIMITED
     },
     Function {
         name: "arrayBottomK",
-        lambda_parameters: Some(behind_limit),
         syntax: "arrayBottomK([x -> …,] n, a, …)",
         description: "The n least elements (of the function's values) in ascending order, without NULLs.",
         examples: &["SELECT arrayBottomK(3, [1, 5, 2, 7, 3])"],
         infer: |a| first_type(a, "arrayBottomK"),
         eval: |c| first_of_order(c, false, "arrayBottomK"),
-        ..HIGHER
+        ..LIMITED
     },
     Function {
         name: "arrayShingles",
+        nulls: Nulls::Propagate,
         arity: (2, 2),
         syntax: "arrayShingles(a, n)",
         description: "All runs of n neighbouring elements.",

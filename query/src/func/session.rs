@@ -7,7 +7,7 @@ use super::text_lists::string_lists;
 use super::{Call, FUNCTION, Family, Function, Nulls};
 use crate::expr::meter;
 use crate::expr::metered::array_of;
-use crate::sql::display::format_statement;
+use crate::sql::display::format_statement_with;
 use crate::sql::{ParseOptions, parse_statement};
 use arrow::array::{ArrayRef, BinaryViewBuilder};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -264,13 +264,13 @@ fn variable(name: Option<&Value>) -> Result<(Value, Type)> {
 fn format_queries(call: &Call<'_>, multiline: bool, or_null: bool) -> Result<ArrayRef> {
     let texts = Texts::of(call, 0)?;
     let mut out = BinaryViewBuilder::with_capacity(call.rows);
-    let mut bytes = 0;
+    let (mut bytes, one_line_types) = (0, call.context.formats.one_line_types);
     for row in 0..call.rows {
         let text = texts.get(row);
         let options = ParseOptions { implicit_select: call.context.modes.implicit_select, ..ParseOptions::default() };
         match parse_statement(text, options) {
             Ok(statement) => {
-                let formatted = format_statement(&statement.with_repeated_settings(), multiline);
+                let formatted = format_statement_with(&statement.with_repeated_settings(), multiline, one_line_types);
                 bytes += formatted.len();
                 out.append_value(formatted.as_bytes());
             }

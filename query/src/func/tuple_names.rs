@@ -49,6 +49,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "tupleToNameValuePairs",
+        plain_inside: true,
         syntax: "tupleToNameValuePairs(t)",
         description: "Names (or places) and values of the elements, which are of one type.",
         examples: &["SELECT tupleToNameValuePairs((3, 2, 1))"],

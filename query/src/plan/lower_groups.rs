@@ -110,9 +110,12 @@ impl Lower<'_> {
     ) -> Result<Vec<DfExpr>> {
         let mut list = Vec::new();
         for (group, column) in groups {
-            if column.ty.is_nullable() {
-                group.ty = Type::nullable(group.ty.clone());
+            if group.ty.is_nullable() {
                 list.push(df_column(&group.name));
+            } else if column.ty.is_nullable() {
+                // DataFusion's field of a key that all sets have takes no NULL, which WITH FILL may put there.
+                group.ty = Type::nullable(group.ty.clone());
+                list.push(self.over("identity", &group.name, &group.ty, &group.ty)?.alias(&group.name));
             } else {
                 list.push(self.over("__default", &group.name, &group.ty, &group.ty)?.alias(&group.name));
             }

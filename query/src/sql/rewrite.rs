@@ -491,7 +491,7 @@ pub fn applied(lambda: &Lambda, args: &[Expr]) -> Result<Option<Expr>> {
 /// Parts of an expression whose aliases are inlined.
 const MOST_NODES: usize = 50_000;
 
-fn drop_aliases(e: &mut Expr) {
+pub(crate) fn drop_aliases(e: &mut Expr) {
     e.alias = None;
     for_each_child(e, &mut drop_aliases);
 }

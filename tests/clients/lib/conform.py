@@ -5,13 +5,16 @@ import json
 import random
 import re
 
-from . import cases, clauses, generate, hard, logic, signatures, type_pairs, written
-from .server import ROOT
+from . import cases, clauses, generate, hard, logic, signatures, type_pairs, variants, written
+from .pair import DEFECTS
+from .server import ROOT, code_of
 
 # Statements of a chunk, which has a seed of its own.
 CHUNK = 100
 # An aggregate gets one in so many of its calls again by keys, over a window and merged.
 FURTHER = 4
+# Variants of one query.
+CHANGES = 5
 # An error wherever it is evaluated, which depends on ClickHouse's plan.
 FAILS = re.compile(r"timestamp\('day'\)")
 # Differences whose words are the same but for values are of one kind, of which so many are made small and told.
@@ -157,6 +160,21 @@ class Conformance:
             self.count["logic"]["equal" if why is None else "refused" if why == "refused" else "different"] += 1
             if why not in (None, "refused") and not self.is_flood("logic", "different", why):
                 self.found("logic", "different", list(made), why)
+
+    def variants(self, chunk, size=CHUNK):
+        """Queries of the corpus with one change after the other, asked of OllyStack alone: none may end with a defect."""
+        rng = random.Random(f"{self.seed} variants {chunk}")
+        for _ in range(size // CHANGES):
+            sql = rng.choice(variants.originals())
+            for _ in range(CHANGES):
+                changed = variants.variant(sql, rng)
+                _, error = self.pair.mine(changed, max_execution_time=1)
+                kind = "answered" if error is None else "defect" if code_of(error) in DEFECTS else "refused"
+                self.count["variants"][kind] += 1
+                if kind == "answered":
+                    sql = changed
+                elif kind == "defect" and not self.is_flood("variants", kind, error[:400]):
+                    self.found("variants", kind, [changed], error[:400])
 
     def again(self, findings):
         """Asks what was found before; what still differs stays found."""

@@ -73,14 +73,15 @@ class Pair:
         self.ours, self.peer, self.revive, self.kept, self.haste = ours, peer, revive, kept, haste
         self.settings = {"max_execution_time": SECONDS, **(settings or {})}
 
-    def _send(self, sql):
+    def _send(self, sql, **settings):
+        settings = self.settings | settings
         try:
-            self.ours.send(sql, fmt=FORMAT, **self.settings)
+            self.ours.send(sql, fmt=FORMAT, **settings)
         except (ConnectionError, http.client.HTTPException):
             # A kept connection is closed when chDB takes long over a statement; the next request opens another.
             self.ours.close()
             with contextlib.suppress(ConnectionError, http.client.HTTPException):
-                self.ours.send(sql, fmt=FORMAT, **self.settings)
+                self.ours.send(sql, fmt=FORMAT, **settings)
 
     def _receive(self, sql, again=True):
         """(answer, None) or (None, error)."""
@@ -107,9 +108,9 @@ class Pair:
             return None, f"no answer: {error!r}"
         return (None, answer) if "DB::Exception" in answer[-600:] else (answer, None)
 
-    def mine(self, sql):
+    def mine(self, sql, **settings):
         """OllyStack's (answer, None) or (None, error)."""
-        self._send(sql)
+        self._send(sql, **settings)
         return self._receive(sql)
 
     def theirs(self, sql):

@@ -106,8 +106,7 @@ impl Binder<'_> {
             if !pending.is_empty() && !sorted {
                 plan = self.before_arrays(plan, clauses.behind_having().map(|(e, _)| e).collect(), &late, s);
             }
-            plan = join_arrays(plan, pending);
-            plan = self.join_subqueries(plan, None, s)?;
+            plan = self.join_arrays_and_subqueries(plan, pending, None, s)?;
             let filtered = (filtered || clauses.having.is_some()) && s.sources.len() > 1;
             let plan = match (clauses.having.take(), s.sources.as_slice()) {
                 (Some(h), [only]) if only.totals.is_some() => filter_groups(plan, h, "HAVING", s)?,
@@ -127,6 +126,9 @@ impl Binder<'_> {
         let attached = std::mem::take(&mut s.attached);
         if !attached.is_empty() && group.totals {
             return Err(Error::unsupported("a correlated subquery beside WITH TOTALS"));
+        }
+        if s.pending.iter().any(|(.., array)| attached.iter().any(|subquery| subquery.is_read_by(array))) {
+            return Err(Error::unsupported("arrayJoin of a correlated subquery beside an aggregation"));
         }
         let early = needed(group.keys.iter().map(|(_, k)| k), s);
         let (before, after): (Vec<_>, Vec<_>) =

@@ -1,6 +1,5 @@
 //! PREWHERE and WHERE, and what a condition may be.
 
-use super::aggregation::join_arrays;
 use super::{Binder, Scope};
 use crate::bind::case::flag;
 use crate::bind::{Clause, Source, Target, marks};
@@ -29,8 +28,7 @@ impl Binder<'_> {
             plan = before_folding(plan, condition)?;
         }
         s.forbid = None;
-        plan = join_arrays(plan, take(&mut s.pending));
-        plan = self.join_subqueries(plan, Some(&predicate), s)?;
+        plan = self.join_arrays_and_subqueries(plan, take(&mut s.pending), Some(&predicate), s)?;
         plan = self.before_filter(plan, &mut predicate, s);
         marks::take_off(&mut predicate);
         plan = self.partnered(plan, &predicate)?;

@@ -161,7 +161,8 @@ fn shown(env: &QueryEnv, table: &TableSchema, read: &ScanPlan) -> Option<(u64, u
     let mut parts = env.shown_parts(table.id)?;
     parts.retain(|p| p.rows.rows > 0);
     let is_whole = parts.iter().map(|p| p.rows.rows).sum::<u64>() == read.rows;
-    is_whole.then(|| (parts.len() as u64, parts.iter().map(|p| p.granules(table)).sum()))
+    // Their bytes are not known here, but are no fewer than their rows.
+    is_whole.then(|| (parts.len() as u64, parts.iter().map(|p| p.granules(table, p.rows.rows)).sum()))
 }
 
 /// Parts, rows and marks by database and table.

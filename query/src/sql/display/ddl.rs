@@ -273,7 +273,7 @@ impl Writer {
 
     /// A column's type; over several lines, each element of a Tuple of several has its own.
     pub(super) fn column_type(&mut self, text: &str) {
-        if !self.multiline || !text.contains("Tuple(") {
+        if !self.multiline || self.one_line_types || !text.contains("Tuple(") {
             return self.push(text);
         }
         let indent = self.indent;

@@ -12,7 +12,12 @@ use super::ast::*;
 
 /// A statement as text; over several lines as SHOW CREATE has it, or in one as `system.tables` has it.
 pub fn format_statement(s: &Statement, multiline: bool) -> String {
-    let mut w = Writer::new(multiline);
+    format_statement_with(s, multiline, false)
+}
+
+/// The same, where the elements of a column's Tuple may have to stay in its line (`print_pretty_type_names = 0`).
+pub fn format_statement_with(s: &Statement, multiline: bool, one_line_types: bool) -> String {
+    let mut w = Writer { one_line_types, ..Writer::new(multiline) };
     w.statement(s);
     w.out
 }
@@ -108,6 +113,7 @@ pub fn format_storage(s: &Storage) -> String {
 struct Writer {
     out: String,
     multiline: bool,
+    one_line_types: bool,
     indent: usize,
     /// A projection's ORDER BY is a key, without directions.
     in_projection: bool,
@@ -124,6 +130,7 @@ impl Writer {
         Writer {
             out: String::new(),
             multiline,
+            one_line_types: false,
             indent: 0,
             in_projection: false,
             operand: false,
