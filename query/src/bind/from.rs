@@ -145,7 +145,7 @@ impl<'a> Binder<'a> {
                         self.settings.replace(here);
                         let (plan, source) = bound?;
                         // Each reader asks it anew.
-                        if cte.materialized && plan.any_expr(&mut |e| !e.deterministic()) {
+                        if cte.materialized && plan.may_vary() {
                             return Err(Error::unsupported("a MATERIALIZED query of WITH with random functions"));
                         }
                         (plan, Source { cte: Some(name.clone()), ..source })

@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 /// Whether a plan gives the same rows each time, in whatever order its threads bring them.
 pub(super) fn is_repeatable(plan: &Plan) -> bool {
-    !plan.any(sees_order) && !plan.any_expr(&mut |e| !e.deterministic() || e.depends_on_order())
+    !plan.any(sees_order) && !plan.may_vary() && !plan.any_expr(&mut |e| e.depends_on_order())
 }
 
 /// Whether an operator's rows may depend on the order of those that it reads, or on the moment.

@@ -2,6 +2,7 @@
 
 use super::hints::nearest;
 use super::{Binder, Source, SourceColumn, Target};
+use crate::exec::numbers::Series;
 use crate::exec::system_rows::{Unmade, made, part_of_name};
 use crate::exec::{QueryEnv, TableRows};
 use crate::plan::{Col, Plan};
@@ -179,7 +180,7 @@ impl<'a> Binder<'a> {
             return Ok(Some(self.rows_source(&block, alias, full)));
         }
         if db.eq_ignore_ascii_case("system") && (name == "numbers" || name == "numbers_mt") {
-            return Ok(Some(self.numbers(0, None, alias, full)));
+            return Ok(Some(self.numbers("number", Series::ALL, alias, full)));
         }
         if db.eq_ignore_ascii_case("system") && (name == "zeros" || name == "zeros_mt") {
             return Ok(Some(self.zeros(None, alias, full)));
@@ -206,14 +207,13 @@ impl<'a> Binder<'a> {
 
     pub(crate) fn numbers(
         &self,
-        start: u64,
-        count: Option<u64>,
+        column: &str,
+        series: Series,
         alias: Option<String>,
         name: Option<(Arc<str>, Arc<str>)>,
     ) -> (Plan, Source) {
         let id = self.fresh();
-        let column =
-            SourceColumn { name: "number".into(), ty: Type::UInt64, target: Target::Column(id), asterisk: true };
-        (Plan::Numbers { id, start, count, settings: self.settings() }, Source::new(alias, name, vec![column]))
+        let column = SourceColumn { name: column.into(), ty: Type::UInt64, target: Target::Column(id), asterisk: true };
+        (Plan::Numbers { id, series, settings: self.settings() }, Source::new(alias, name, vec![column]))
     }
 }

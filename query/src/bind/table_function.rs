@@ -3,21 +3,23 @@
 mod converted;
 mod declared;
 mod names;
+mod random;
 mod remote;
 mod repeated;
 
 pub use names::{HERE, KNOWN};
+pub(super) use random::{note_reader, without_list};
 
 use super::hints::hint;
 use super::{Binder, Scope, Source, SourceColumn, Target};
 use crate::engine::{Block, SystemContext, Used};
+use crate::exec::numbers::Series;
 use crate::expr::{Expr, eval};
 use crate::func::Column;
 use crate::plan::{Col, Plan};
 use crate::sql::ast::{self, ExprKind, Literal};
 use crate::typing::common_type;
 use converted::Written;
-use olly_types::hash::content_hash;
 use olly_types::schema::Engine;
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -301,32 +303,6 @@ impl Binder<'_> {
 
     // ---- numbers ----
 
-    /// `start`, `start + step`, …
-    fn steps(
-        &self,
-        column: &str,
-        (start, count, step): (u64, Option<u64>, u64),
-        alias: Option<String>,
-    ) -> Result<(Plan, Source)> {
-        let from = if step == 1 { start } else { 0 };
-        let (input, mut source) = self.numbers(from, count, alias, None);
-        let (Plan::Numbers { id, .. }, Some(shown)) = (&input, source.columns.first_mut()) else {
-            return Err(Error::new(Code::LogicalError, "numbers without a column"));
-        };
-        shown.name = column.into();
-        if step == 1 {
-            return Ok((input, source));
-        }
-        let call = |name: &str, args| super::call_named(name, args, &self.env.context);
-        let literal = |n: u64| Expr::literal(Value::UInt(n), Type::UInt64);
-        let scaled = call("multiply", vec![Expr::column(*id, Type::UInt64), literal(step)])?;
-        let value = call("plus", vec![scaled, literal(start)])?;
-        let own = self.fresh();
-        shown.target = Target::Column(own);
-        let exprs = vec![(Col { id: own, ty: Type::UInt64 }, value)];
-        Ok((Plan::Project { input: input.into(), exprs }, source))
-    }
-
     /// `primes()`, `primes(n)`, `primes(offset, n)`, `primes(offset, n, step)`.
     pub(super) fn primes(
         &self,
@@ -356,7 +332,7 @@ impl Binder<'_> {
 
     /// `numbers()`, `numbers(n)`, `numbers(start, n)`, `numbers(start, n, step)`.
     fn numbers_function(&self, f: &ast::FunctionCall, alias: Option<String>) -> Result<(Plan, Source)> {
-        let of = match f.args.as_slice() {
+        let (start, count, step) = match f.args.as_slice() {
             [] => (0, None, 1),
             [n] => (0, Some(self.count(f, n)?), 1),
             [start, n] => (self.count(f, start)?, Some(self.count(f, n)?), 1),
@@ -366,11 +342,11 @@ impl Binder<'_> {
             }
             _ => return Err(arguments(f, "'length' or 'offset, length'")),
         };
-        if of.2 == 0 {
+        if step == 0 {
             let text = format!("Table function {} requires step to be a positive number", f.name);
             return Err(Error::new(Code::BadArguments, text));
         }
-        self.steps("number", of, alias)
+        Ok(self.numbers("number", Series { start, step, count }, alias, None))
     }
 
     /// `generate_series(first, last[, step])`, both ends included.
@@ -387,7 +363,8 @@ impl Binder<'_> {
         let way = if down { first.checked_sub(last) } else { last.checked_sub(first) };
         let count = way.map_or(0, |n| (n / step).saturating_add(1));
         // Sums wrap around.
-        self.steps("generate_series", (first, Some(count), if down { step.wrapping_neg() } else { step }), alias)
+        let step = if down { step.wrapping_neg() } else { step };
+        Ok(self.numbers("generate_series", Series { start: first, step, count: Some(count) }, alias, None))
     }
 
     /// The length of a step, and whether it goes down.
@@ -407,56 +384,12 @@ impl Binder<'_> {
         alias: Option<String>,
         name: Option<(Arc<str>, Arc<str>)>,
     ) -> (Plan, Source) {
-        let (input, mut source) = self.numbers(0, count, alias, name);
+        let (input, mut source) = self.numbers("zero", Series { count, ..Series::ALL }, alias, name);
         let id = self.fresh();
         source.columns =
             vec![SourceColumn { name: "zero".into(), ty: Type::UInt8, target: Target::Column(id), asterisk: true }];
         let exprs = vec![(Col { id, ty: Type::UInt8 }, Expr::literal(Value::UInt(0), Type::UInt8))];
         (Plan::Project { input: input.into(), exprs }, source)
-    }
-
-    /// `generateRandom('a UInt8, …'[, seed[, longest text[, longest array]]])`: rows without end.
-    fn random(&self, f: &ast::FunctionCall, alias: Option<String>) -> Result<(Plan, Source)> {
-        let (structure, limits) = match f.args.as_slice() {
-            [structure, limits @ ..] if limits.len() < 4 && self.constant_text(structure).is_some() => {
-                (self.text(f, structure)?, limits)
-            }
-            limits if limits.len() < 4 => {
-                let seed = limits.first().map_or(Ok(self.env.context.seed), |e| self.count(f, e))?;
-                (any_structure(seed), limits)
-            }
-            _ => return Err(arguments(f, "at most a structure, a seed, the longest text and the longest array")),
-        };
-        let limit = |i: usize, default: u64| match limits.get(i) {
-            Some(ast::Expr { kind: ExprKind::Literal(Literal::Null), .. }) | None => Ok(default),
-            Some(e) => self.count(f, e),
-        };
-        // As in ClickHouse only equal calls of a statement have the same rows.
-        let own = self.env.context.seed ^ content_hash(structure.as_bytes()) as u64;
-        let constants = [limit(0, own)?, limit(1, 10)?, limit(2, 10)?];
-        let (input, mut source) = self.numbers(0, None, alias, None);
-        let Plan::Numbers { id: row, .. } = input else {
-            return Err(Error::new(Code::LogicalError, "numbers without a column"));
-        };
-        source.columns.clear();
-        let mut exprs = Vec::new();
-        for (i, (name, ty)) in crate::ddl::create::structure_of_rows(self.env, &structure)?.into_iter().enumerate() {
-            let mut args = vec![Expr::column(row, Type::UInt64)];
-            let [seed, bytes, items] = constants;
-            // Each column has other values.
-            let constants = [seed.wrapping_add((i as u64) << 32), bytes, items];
-            // The arrays of a Nested are equally long.
-            let of_length =
-                crate::insert::nested_of_name(&name, &ty).map(|nested| seed ^ content_hash(nested.as_bytes()) as u64);
-            args.extend(constants.into_iter().chain(of_length).map(|n| Expr::literal(Value::UInt(n), Type::UInt64)));
-            let id = self.fresh();
-            exprs.push((
-                Col { id, ty: ty.clone() },
-                super::call::typed_call("__random", args, ty.clone(), &self.env.context)?,
-            ));
-            source.columns.push(SourceColumn { name: name.into(), ty, target: Target::Column(id), asterisk: true });
-        }
-        Ok((Plan::Project { input: input.into(), exprs }, source))
     }
 
     // ---- rows in the query ----
@@ -534,15 +467,4 @@ impl Binder<'_> {
 pub(super) fn arguments(f: &ast::FunctionCall, wanted: &str) -> Error {
     let text = format!("Table function '{}' requires {wanted}", f.name);
     Error::new(Code::NumberOfArgumentsDoesNotMatch, text)
-}
-
-/// Up to five columns of types that a seed chooses.
-fn any_structure(seed: u64) -> String {
-    const TYPES: [&str; 10] =
-        ["UInt8", "Int64", "Float64", "String", "Date", "DateTime", "UUID", "IPv4", "Array(UInt16)", "Nullable(Int32)"];
-    let of = |i: u64| {
-        let place = seed.rotate_left(7 * i as u32) % TYPES.len() as u64;
-        TYPES.get(place as usize).copied().unwrap_or("UInt8")
-    };
-    (1..=1 + seed % 5).map(|i| format!("c{i} {}", of(i))).collect::<Vec<_>>().join(", ")
 }

@@ -45,7 +45,8 @@ pub(crate) struct Window {
 impl Scope<'_> {
     /// Whether a column is one of a window function, or has the items of an `arrayJoin` over one.
     pub fn of_window(&self, column: ColId) -> bool {
-        !self.windows.is_empty() && self.with_items(self.windows.iter().map(|w| w.column.id).collect()).contains(&column)
+        !self.windows.is_empty()
+            && self.with_items(self.windows.iter().map(|w| w.column.id).collect()).contains(&column)
     }
 
     /// Some columns, and those of the calls of `arrayJoin` over them.

@@ -557,7 +557,7 @@ pub(super) fn rewrite_settled(
         return Ok(true);
     };
     let mut changes = Changes::new(env, table, meant.by_id.as_ref())?;
-    changes.is_found_once = reads_itself || bound.plan.any_expr(&mut |e| !e.deterministic());
+    changes.is_found_once = reads_itself || bound.plan.may_vary();
     changes.bring(env, &schema, &stored);
     run::feed(env, bound, &mut |batch| changes.add(&batch).map(|()| true))?;
     let done = changes.propose(env, &schema, &stored, false)?;

@@ -102,8 +102,10 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
         let target = match &v.to {
             Some(to) => {
                 let database = to.database.as_ref().map(|d| d.value.as_str());
-                let named =
-                    TableRef { database: database.unwrap_or(&env.database).into(), name: to.name.value.as_str().into() };
+                let named = TableRef {
+                    database: database.unwrap_or(&env.database).into(),
+                    name: to.name.value.as_str().into(),
+                };
                 match crate::bind::table::find_table(env, database, &to.name.value) {
                     Err(_) if is_lenient && named == schema.table_ref() => {
                         let text = format!("Materialized view {named} cannot point to itself");

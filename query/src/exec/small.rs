@@ -32,8 +32,8 @@ pub(super) fn read(env: &QueryEnv, plan: &Plan, limited: bool) -> Option<u64> {
         Plan::One => Some(1),
         Plan::Values { rows, .. } => Some(*rows as u64),
         Plan::Made { rows, .. } => (!rows.repeats).then(|| rows.count()),
-        Plan::System(_) => None,
-        Plan::Numbers { count, .. } => *count,
+        Plan::System(_) | Plan::Random { .. } => None,
+        Plan::Numbers { series, .. } => series.count,
         Plan::Scan(scan) => {
             let table = scan.borrow().snapshot.schema().id;
             env.shared.snapshots.totals(env.session.tenant.tenant, table).map(|(rows, _)| rows)

@@ -1,4 +1,4 @@
-//! Leaves of physical plans: a table's scan and number sequences. Batches are made on blocking threads and handed over
+//! Leaves of physical plans, and that of a table's scan. Batches are made on blocking threads and handed over
 //! through a short queue, so that readers wait when the query does.
 
 use super::limits::{Limit, ReadLimits};
@@ -11,8 +11,8 @@ use super::{QueryEnv, prune};
 use crate::engine::Used;
 use crate::plan::udf::{from_df, to_df};
 use crate::plan::{Scan, column_name, lower::field};
-use arrow::array::{ArrayRef, RecordBatch, RecordBatchOptions, UInt64Array};
-use arrow::datatypes::{DataType, Field, Schema, SchemaRef};
+use arrow::array::{ArrayRef, RecordBatch, RecordBatchOptions};
+use arrow::datatypes::{Field, Schema, SchemaRef};
 use async_trait::async_trait;
 use datafusion::catalog::{Session, TableProvider};
 use datafusion::common::stats::Precision;
@@ -26,7 +26,7 @@ use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, Partitioning, PlanProperties, SendableRecordBatchStream,
 };
 use olly_types::port::{Access, Bound, First, Prune, ScanColumn, ScanPlan, ScanRequest, ScanStream, TableSnapshot};
-use olly_types::{Code, ColumnId, Error, Result, Type};
+use olly_types::{Code, Error, Result, Type};
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -42,7 +42,7 @@ pub struct SourceExec {
     partitions: Mutex<Vec<Option<Pull>>>,
     rows: Option<u64>,
     /// Whether ClickHouse knows that number too when it chooses the sides of a join.
-    is_estimated: bool,
+    pub(super) is_estimated: bool,
     properties: Arc<PlanProperties>,
     scan: Option<Scanned>,
     /// Places of the columns by which ClickHouse leaves parts and granules unread. None where it is no MergeTree.
@@ -474,125 +474,5 @@ fn written(condition: &Prune, name: &dyn Fn(&ScanColumn) -> String) -> String {
             let all = |all: &Vec<Prune>| all.iter().map(|own| written(own, name)).collect::<Vec<_>>().join(" and ");
             format!("({})", any.iter().map(all).collect::<Vec<_>>().join(" or "))
         }
-    }
-}
-
-/// `numbers(…)` and `system.numbers`.
-#[derive(Debug)]
-pub struct NumbersTable {
-    schema: SchemaRef,
-    start: u64,
-    count: Option<u64>,
-    limits: Vec<Limit>,
-    env: Env,
-}
-
-/// The least and the greatest of the numbers that may meet all conditions.
-fn numbers_within(conditions: &[Prune]) -> (i128, i128) {
-    const ALL: (i128, i128) = (i128::MIN, i128::MAX);
-    let hull = |(a, b): (i128, i128), (c, d): (i128, i128)| (a.min(c), b.max(d));
-    let of = |condition: &Prune| match condition {
-        Prune::Range { low, high, domain: None, .. } => {
-            let number = |bound: &Option<Bound>| bound.as_ref()?.value.as_i128();
-            (number(low).unwrap_or(ALL.0), number(high).unwrap_or(ALL.1))
-        }
-        Prune::In { values, .. } => {
-            values.iter().map(|v| v.as_i128().map_or(ALL, |n| (n, n))).fold((ALL.1, ALL.0), hull)
-        }
-        Prune::Any(any) => any.iter().map(|all| numbers_within(all)).fold((ALL.1, ALL.0), hull),
-        _ => ALL,
-    };
-    conditions.iter().map(of).fold(ALL, |(a, b), (c, d)| (a.max(c), b.min(d)))
-}
-
-impl NumbersTable {
-    pub fn new(name: &str, start: u64, count: Option<u64>, limits: Vec<Limit>, env: Arc<QueryEnv>) -> NumbersTable {
-        let schema = Arc::new(Schema::new(vec![Field::new(name, DataType::UInt64, false)]));
-        NumbersTable { schema, start, count, limits, env: Env(env) }
-    }
-
-    /// The start and the count of the numbers that may pass the filters.
-    fn within(&self, filters: &[DfExpr]) -> (u64, Option<u64>) {
-        let own = |name: &str| {
-            let column = ScanColumn { column: ColumnId(0), access: Access::Whole };
-            (self.schema.field(0).name() == name).then_some((column, Type::UInt64))
-        };
-        let (mut first, mut last) = (self.start, u64::MAX);
-        if let Some(count) = self.count {
-            let Some(end) = self.start.checked_add(count).filter(|_| count > 0) else {
-                return (self.start, self.count);
-            };
-            last = end - 1;
-        }
-        let (low, high) = numbers_within(&prune::conditions(filters, &own, &self.env.0.context));
-        match (u64::try_from(low.max(first.into())), u64::try_from(high.min(last.into()))) {
-            (Ok(low), Ok(high)) if low <= high => (first, last) = (low, high),
-            _ => return (self.start, Some(0)),
-        }
-        (first, (last - first).checked_add(1))
-    }
-}
-
-#[async_trait]
-impl TableProvider for NumbersTable {
-    fn schema(&self) -> SchemaRef {
-        Arc::clone(&self.schema)
-    }
-    fn table_type(&self) -> TableType {
-        TableType::Base
-    }
-    fn supports_filters_pushdown(&self, filters: &[&DfExpr]) -> DfResult<Vec<TableProviderFilterPushDown>> {
-        Ok(vec![TableProviderFilterPushDown::Inexact; filters.len()])
-    }
-    async fn scan(
-        &self,
-        _: &dyn Session,
-        projection: Option<&Vec<usize>>,
-        filters: &[DfExpr],
-        limit: Option<usize>,
-    ) -> DfResult<Arc<dyn ExecutionPlan>> {
-        let (start, own_count) = self.within(filters);
-        let whole = projection.is_none_or(|p| !p.is_empty());
-        let schema = match projection {
-            Some(p) => Arc::new(self.schema.project(p)?),
-            None => Arc::clone(&self.schema),
-        };
-        let count = match (own_count, limit) {
-            (Some(c), Some(l)) => Some(c.min(l as u64)),
-            (None, Some(l)) => Some(l as u64),
-            (c, None) => c,
-        };
-        let env = Arc::clone(&self.env.0);
-        let size = env.settings.batch_rows() as u64;
-        let (mut at, mut left) = (start, count);
-        let out = Arc::clone(&schema);
-        let limits = ReadLimits::of(&env, &self.limits).map_err(to_df)?;
-        let pull: Pull = Box::new(move || {
-            env.cancel.check()?;
-            let n = left.map_or(size, |l| l.min(size));
-            if n == 0 {
-                return Ok(None);
-            }
-            left = left.map(|l| l - n);
-            let arrays: Vec<ArrayRef> = if whole {
-                vec![Arc::new(UInt64Array::from_iter_values((0..n).map(|i| at.wrapping_add(i))))]
-            } else {
-                Vec::new()
-            };
-            at = at.wrapping_add(n);
-            if !limits.read(n, 0, n * 8)? {
-                return Ok(None);
-            }
-            let options = RecordBatchOptions::new().with_row_count(Some(n as usize));
-            RecordBatch::try_new_with_options(Arc::clone(&out), arrays, &options)
-                .map(Some)
-                .map_err(crate::expr::internal)
-        });
-        if let Some(c) = count {
-            self.env.0.counters.total_rows.fetch_add(c, Ordering::Relaxed);
-        }
-        let label = format!("ReadFromNumbers start={start} count={count:?}");
-        // An endless sequence is not declared so: LIMIT above ends it, and DataFusion would refuse to sort it.
-        Ok(Arc::new(SourceExec { is_estimated: false, ..SourceExec::new(label, schema, vec![pull], count, false) }))
     }
 }

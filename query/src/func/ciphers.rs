@@ -5,7 +5,7 @@
 
 use super::num::illegal;
 use super::text::{Texts, build, want_string};
-use super::{Call, FUNCTION, Family, Function};
+use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::metered::array_of;
 use aes::cipher::consts::{U12, U16};
 use aes::cipher::{
@@ -20,6 +20,13 @@ const BASE: Function = Function { family: Family::Other, ..FUNCTION };
 /// Bytes of a block, and of GCM's tag.
 const BLOCK: usize = 16;
 
+/// The first argument, where all are texts and that is a constant.
+fn mode_of<'a>(args: &'a [Arg], name: &str) -> Result<&'a [u8]> {
+    args.iter().try_for_each(|a| want_string(&a.ty, name))?;
+    let mode = args[0].constant.as_ref().and_then(Value::as_bytes);
+    mode.ok_or_else(|| Error::new(Code::IllegalColumn, format!("The mode of function {name} must be constant")))
+}
+
 macro_rules! cipher {
     ($name:literal, $what:literal, $doc:literal, $example:literal, $mysql:literal, $ty:expr, $run:expr) => {
         Function {
@@ -28,17 +35,8 @@ macro_rules! cipher {
             syntax: concat!($name, "(mode, ", $what, ", key[, iv])"),
             description: $doc,
             examples: &[$example],
-            infer: |a| {
-                a.iter().try_for_each(|a| want_string(&a.ty, $name))?;
-                match a[0].constant.as_ref().and_then(Value::as_bytes) {
-                    Some(mode) => Settings::of(mode, $mysql, a.len()).map(|_| $ty),
-                    None => Err(Error::new(
-                        Code::IllegalColumn,
-                        concat!("The mode of function ", $name, " must be constant"),
-                    )),
-                }
-            },
-            infer_uncomputed: Some(|a| a.iter().try_for_each(|a| want_string(&a.ty, $name)).map(|()| $ty)),
+            infer: |a| Settings::of(mode_of(a, $name)?, $mysql, a.len()).map(|_| $ty),
+            infer_uncomputed: Some(|a| mode_of(a, $name).map(|_| $ty)),
             eval: $run,
             ..BASE
         }

@@ -137,7 +137,6 @@ mod prometheus;
 mod query_tokens;
 mod random;
 mod random_counts;
-mod random_values;
 pub mod re2;
 mod readable;
 pub(crate) mod real;

@@ -109,7 +109,6 @@ fn families() -> Vec<&'static [Function]> {
         super::random::FUNCTIONS,
         super::patterns::FUNCTIONS,
         super::random_counts::FUNCTIONS,
-        super::random_values::FUNCTIONS,
         super::readable::FUNCTIONS,
         super::reinterpret::FUNCTIONS,
         super::remainders::FUNCTIONS,

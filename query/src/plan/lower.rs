@@ -21,7 +21,9 @@ use crate::exec::before_aggregation::BeforeAggregation;
 use crate::exec::limits::Limit;
 use crate::exec::made::MadeTable;
 use crate::exec::most_partitions::note_groups;
-use crate::exec::source::{NumbersTable, ScanTable};
+use crate::exec::numbers::NumbersTable;
+use crate::exec::random_rows::RandomTable;
+use crate::exec::source::ScanTable;
 use crate::exec::unread::note_first_rows;
 use crate::expr::{Expr, ExprKind};
 use crate::func::internal::sort_type;
@@ -152,10 +154,12 @@ impl<'a> Lower<'a> {
     fn node(&self, plan: &Plan) -> Result<LogicalPlan> {
         match plan {
             Plan::One => LogicalPlanBuilder::empty(true).build().map_err(df),
-            Plan::Numbers { id, start, count, settings } => {
-                let table =
-                    NumbersTable::new(&column_name(*id), *start, *count, Limit::all(settings)?, Arc::clone(self.env));
+            Plan::Numbers { id, series, settings } => {
+                let table = NumbersTable::new(&column_name(*id), *series, Limit::all(settings)?, Arc::clone(self.env));
                 nodes::scan(self.temporary(), Arc::new(table))
+            }
+            Plan::Random { rows, settings } => {
+                nodes::scan(self.temporary(), Arc::new(RandomTable::new(rows, settings, self.env)?))
             }
             Plan::Values { columns, arrays, rows } => {
                 let fields: Vec<Field> = columns.iter().map(|c| field(&column_name(c.id), &c.ty)).collect();

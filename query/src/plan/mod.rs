@@ -29,6 +29,8 @@ use crate::exec::extremes::Seen;
 use crate::exec::fill_row::FillColumn;
 use crate::exec::fold::Stay;
 use crate::exec::most_partitions::MostPartitions;
+use crate::exec::numbers::Series;
+use crate::exec::random_rows::RandomRows;
 use crate::exec::set_operation::SetOperation;
 use crate::exec::system_rows::Unmade;
 use crate::exec::totals::{Sums, Totals};
@@ -296,11 +298,16 @@ impl Width {
 pub enum Plan {
     /// One row without columns.
     One,
-    /// 0, 1, 2, … as UInt64.
+    /// A column of UInt64.
     Numbers {
         id: ColId,
-        start: u64,
-        count: Option<u64>,
+        series: Series,
+        /// As [`Scan::settings`].
+        settings: Rc<Settings>,
+    },
+    /// `generateRandom`
+    Random {
+        rows: RandomRows,
         /// As [`Scan::settings`].
         settings: Rc<Settings>,
     },
@@ -440,6 +447,7 @@ impl Plan {
             Plan::One => Vec::new(),
             Plan::Numbers { id, .. } => vec![Col { id: *id, ty: Type::UInt64 }],
             Plan::Values { columns, .. } | Plan::Made { columns, .. } => columns.clone(),
+            Plan::Random { rows, .. } => rows.columns.iter().map(|c| c.column.clone()).collect(),
             Plan::System(table) => table.columns.clone(),
             Plan::Scan(scan) => {
                 scan.borrow().columns.iter().map(|(id, _, ty)| Col { id: *id, ty: ty.clone() }).collect()

@@ -9,6 +9,7 @@ impl Plan {
         match self {
             Plan::One
             | Plan::Numbers { .. }
+            | Plan::Random { .. }
             | Plan::Values { .. }
             | Plan::Made { .. }
             | Plan::System(_)
@@ -36,6 +37,16 @@ impl Plan {
     pub fn has_all(&self, read: &[ColId]) -> bool {
         let columns = self.columns();
         read.iter().all(|id| columns.iter().any(|c| c.id == *id))
+    }
+
+    /// Whether it draws its rows. Two readers may get other ones even of one seed, by the columns that they read.
+    pub fn is_random(&self) -> bool {
+        matches!(self, Plan::Random { .. })
+    }
+
+    /// Whether it may give other rows each time, although its tables stay as they are.
+    pub fn may_vary(&self) -> bool {
+        self.any(Plan::is_random) || self.any_expr(&mut |e| !e.deterministic())
     }
 
     /// Whether this operator, or one below it, is such a one.
@@ -82,6 +93,7 @@ impl Plan {
         let inputs: Vec<&mut Plan> = match self {
             Plan::One
             | Plan::Numbers { .. }
+            | Plan::Random { .. }
             | Plan::Values { .. }
             | Plan::Made { .. }
             | Plan::System(_)

@@ -30,3 +30,5 @@ SELECT if(1, s, encrypt('zz', x, s)) FROM t;
 SELECT if(0, s, encrypt('zz', s, s)) FROM t;
 SELECT if(x = 0, x, sipHash64Keyed(1, s)) FROM t;
 SELECT if(1, x, JSONHas(l, 'a') AS h), h FROM t;
+-- ours: must be constant
+SELECT if(1, s, encrypt(s, s, s)) FROM t;

@@ -9,7 +9,7 @@ use crate::bind::subquery::subquery_outer;
 use crate::bind::tuple_or_null::is_tuple_or_null;
 use crate::bind::{call_named, coerce};
 use crate::expr::{Expr, SharedSet, ValueSet};
-use crate::plan::Bound;
+use crate::plan::{Bound, Plan};
 use crate::sql::ast;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -42,7 +42,7 @@ pub(crate) struct Asked {
 
 /// Whether it gives other rows each time that it is asked.
 fn is_random(bound: &Bound) -> bool {
-    bound.plan.any_expr(&mut |e| e.has_random() || e.call("__random").is_some())
+    bound.plan.any(Plan::is_random) || bound.plan.any_expr(&mut |e| e.has_random())
 }
 
 impl Binder<'_> {

@@ -118,6 +118,8 @@ impl Binder<'_> {
         let is_exact = before_limit::is_exact(&self.env.settings)? && self.around.borrow().is_empty();
         let is_bare =
             keys.is_empty() && !distinct && by.is_none() && fills.is_empty() && fetched.is_some_and(|n| n > 0);
+        let taken = ahead.and_then(|(skip, fetch)| skip.checked_add(fetch?)).filter(|_| is_bare);
+        crate::bind::table_function::note_reader(&mut plan, &exprs, taken);
         // DataFusion would make one limit of two, between which rows are counted.
         // The list is computed behind both then, as in ClickHouse.
         let is_second = is_bare && !sel.with_ties && self.is_answer() && before_limit::is_limited(&plan);
@@ -251,11 +253,11 @@ fn as_they_are(exprs: &[(Col, Expr)]) -> Vec<(Col, Expr)> {
     exprs.iter().map(|(c, _)| (c.clone(), c.expr())).collect()
 }
 
-/// Whether each row is one of `numbers`, of which ClickHouse makes no more than a limit takes.
+/// Whether each row is one of `numbers` or `generateRandom`, of which ClickHouse makes no more than a limit takes.
 fn is_numbers(plan: &Plan) -> bool {
     match plan {
         Plan::Project { input, .. } | Plan::Extend { input, .. } => is_numbers(input),
-        other => matches!(other, Plan::Numbers { .. }),
+        other => matches!(other, Plan::Numbers { .. } | Plan::Random { .. }),
     }
 }
 

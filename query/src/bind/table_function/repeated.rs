@@ -17,7 +17,8 @@ use std::sync::Arc;
 fn is_endless(plan: &Plan) -> bool {
     match plan {
         Plan::Made { rows, .. } => rows.repeats,
-        other => matches!(other, Plan::Numbers { count: None, .. }),
+        Plan::Numbers { series, .. } => series.count.is_none(),
+        other => other.is_random(),
     }
 }
 

@@ -76,6 +76,7 @@ impl Steps<'_> {
                 self.names.insert(*id, "number".to_string());
                 ("ReadFromSystemNumbers", String::new(), vec![])
             }
+            Plan::Random { .. } => ("ReadFromStorage", "GenerateRandom".to_string(), vec![]),
             Plan::Values { .. } | Plan::Made { .. } | Plan::System(_) => {
                 ("ReadFromPreparedSource", String::new(), vec![])
             }
