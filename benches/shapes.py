@@ -112,6 +112,7 @@ SHAPES = {
     "the spans of traces": "SELECT sum(cityHash64(*)) FROM (SELECT hex(sipHash128(u)) AS trace, argMin(k, t64), min(t64), count() FROM {f} GROUP BY trace)",
     "arrays gathered": "SELECT sum(arraySum(all)) FROM (SELECT groupArrayArray(a) AS all FROM {f} GROUP BY k)",
     "differences of buckets": f"SELECT sum(arraySum(arrayDifference(counts))) FROM {HISTOGRAMS}",
+    "random rows": "SELECT sum(cityHash64(*)) FROM (SELECT * FROM generateRandom('t DateTime, s String, a Array(UInt32)', 1) LIMIT 1000000) SETTINGS max_threads = 1",
     "a moving average": "SELECT round(sum(mean)) FROM (SELECT avg(f) OVER (PARTITION BY k ORDER BY id ROWS 10 PRECEDING) AS mean FROM {f})",
     "OR of numbers": f"SELECT count() FROM {{f}} WHERE {NUMBERS}",
 }

@@ -65,7 +65,7 @@ fn wide_values_are_asked_for_before_they_are_copied_or_made() {
     for sql in [
         "SELECT max(arraySum(b.a)) FROM numbers(8192) AS x ANY LEFT JOIN (SELECT 0 AS k, range(100000) AS a) AS b \
          ON x.number * 0 = b.k SETTINGS max_memory_usage = 60000000",
-        "SELECT length(s) FROM generateRandom('s String', 1, 1000000000) LIMIT 1 SETTINGS max_memory_usage = 60000000",
+        "SELECT length(s) FROM generateRandom('s String', 1, 1073741824) LIMIT 1 SETTINGS max_memory_usage = 60000000",
     ] {
         assert_eq!(db.code(sql), 241, "{sql}");
     }

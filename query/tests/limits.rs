@@ -229,8 +229,8 @@ fn one_row_that_outgrows_memory_is_refused_while_it_grows() {
         "SELECT length(arrayResize([1], 50000000))",
         "SELECT length(arrayConcat(range(5000000), range(5000000)))",
         "SELECT length(leftPadUTF8('', 1000000, concat('a', repeat(unhex('80'), 1000000))))",
-        "SELECT length(s) FROM generateRandom('s String', 1, 1000000000) LIMIT 1",
-        "SELECT length(a) FROM generateRandom('a Array(UInt8)', 1, 10, 1000000000) LIMIT 1",
+        "SELECT length(s) FROM generateRandom('s String', 1, 1073741824) LIMIT 1",
+        "SELECT length(a) FROM generateRandom('a Array(UInt8)', 1, 10, 1073741824) LIMIT 1",
     ] {
         let error = db.blocks(sql, &small).unwrap_err();
         assert_eq!(error.code, Code::MemoryLimitExceeded, "{sql}: {error}");

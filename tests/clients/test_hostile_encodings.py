@@ -167,7 +167,7 @@ INFERRED = {
 @pytest.mark.parametrize("name", INFERRED)
 def test_inference_ends_with_its_query(shared, name):
     form, data, ends = INFERRED[name]
-    assert ending(shared, f"DESCRIBE format({form}, {data})", b"", "identity", max_execution_time=DEADLINE) in ends | {TIMEOUT}
+    assert ending(shared, f"SELECT 1 FROM format({form}, {data}) LIMIT 0", b"", "identity", max_execution_time=DEADLINE) in ends | {TIMEOUT}
     # The answer comes at the deadline, whether the work has ended or not.
     for _ in range(20):
         before = shared.cpu_seconds()

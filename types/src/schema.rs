@@ -525,10 +525,10 @@ impl TableSchema {
     }
     /// Rows of one of ClickHouse's granules, at least 1. The store has its own.
     pub fn index_granularity(&self) -> u64 {
-        self.number("index_granularity", 8192).max(1)
+        self.setting_or("index_granularity", 8192).max(1)
     }
     /// One of the CREATE's SETTINGS that is a whole number.
-    pub fn number(&self, setting: &str, default: u64) -> u64 {
+    pub fn setting_or(&self, setting: &str, default: u64) -> u64 {
         self.setting(setting).and_then(|n| n.parse().ok()).unwrap_or(default)
     }
     /// Whether the CREATE's SETTINGS turn on what is off without them.

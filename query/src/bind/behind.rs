@@ -147,7 +147,7 @@ impl<'a> Binder<'a> {
                 let mut bound = self.for_shard(shard, || self.indirectly(|| self.query(&query, &Rc::default())))?;
                 self.last.set(is_unseen);
                 if engine == Engine::GenerateRandom {
-                    super::table_function::without_list(&mut bound);
+                    super::table_function::drop_list(&mut bound);
                 }
                 as_defined(&mut bound.columns, schema);
                 let (plan, source) = super::from::subquery_source(bound, None);

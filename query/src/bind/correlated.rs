@@ -281,7 +281,7 @@ impl Binder<'_> {
             // Those up to it were bound before the call, and so read the items of earlier calls alone.
             if let Some(last) = s.attached.iter().rposition(|subquery| subquery.is_read_by(&call.2)) {
                 let later = s.attached.split_off(last + 1);
-                plan = self.join_subqueries(plan, Some(&flag(true)), s)?;
+                plan = self.join_subqueries(plan, Some(condition.unwrap_or(&flag(true))), s)?;
                 s.attached = later;
             }
             plan = join_arrays(plan, vec![call]);

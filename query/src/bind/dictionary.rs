@@ -99,7 +99,7 @@ fn address(e: Expr, context: &EvalContext) -> Result<Expr> {
     match e.ty.base() {
         Type::Ipv4 | Type::Ipv6 | Type::FixedString(16) => Ok(e),
         Type::UInt32 => {
-            let ty = if e.ty.is_nullable() { Type::nullable(Type::Ipv4) } else { Type::Ipv4 };
+            let ty = Type::Ipv4.nullable_like(&e.ty);
             cast(e, &ty, context)
         }
         _ => {

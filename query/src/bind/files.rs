@@ -98,11 +98,11 @@ impl Binder<'_> {
         match (files.read(&name), default) {
             (Ok(data), None) => Ok(Expr::literal(Value::bytes(data), Type::String)),
             (Ok(data), Some(default)) => {
-                let ty = if default.ty.is_nullable() { Type::nullable(Type::String) } else { Type::String };
+                let ty = Type::String.nullable_like(&default.ty);
                 Ok(Expr::literal(Value::bytes(data), ty))
             }
             (Err(e), Some(default)) if e.code == Code::FileDoesNotExist => {
-                let ty = if default.ty.is_nullable() { Type::nullable(Type::String) } else { Type::String };
+                let ty = Type::String.nullable_like(&default.ty);
                 super::cast(default.clone(), &ty, &self.env.context)
             }
             (Err(e), _) => Err(e),

@@ -196,7 +196,7 @@ impl Binder<'_> {
             ExprKind::InSet { args, set, negated: false } if matches!(args.as_slice(), [own] if is_key(own)) => {
                 let set =
                     if set.types == [to.ty.base().clone()] { Arc::clone(set) } else { as_integers(set, to.ty.base())? };
-                let ty = if to.ty.is_nullable() { Type::nullable(Type::UInt8) } else { Type::UInt8 };
+                let ty = Type::UInt8.nullable_like(&to.ty);
                 Some(Expr { kind: ExprKind::InSet { args: vec![to.clone()], set, negated: false }, ty })
             }
             ExprKind::Call { function, args } => {

@@ -6,7 +6,7 @@ use super::correlated::Subquery;
 use super::identifier::is_standard;
 use super::lambda::{Let, lambda_of};
 use super::recursive::reads_no_step;
-use super::{Binder, Outer, Scope, Source};
+use super::{Binder, Outer, Scope};
 use crate::expr::Expr;
 use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
@@ -46,12 +46,6 @@ impl Binder<'_> {
         let bound = self.idle(query)?;
         // ClickHouse asks a SELECT for the types of its list, and a UNION for its header.
         if matches!(query, ast::Query::Set(_)) { self.as_shown(bound) } else { Ok(bound) }
-    }
-
-    /// The same of a table function, whose data may have rows that do not fit its columns.
-    pub(crate) fn described_function(&self, f: &ast::FunctionCall) -> Result<Source> {
-        self.describes.set(true);
-        Ok(self.table_function(f, None)?.1)
     }
 
     /// The same for a view that is being made: names mean what they will in its stored text.

@@ -8,7 +8,7 @@ mod remote;
 mod repeated;
 
 pub use names::{HERE, KNOWN};
-pub(super) use random::{note_reader, without_list};
+pub(super) use random::{drop_list, fit_to_reader};
 
 use super::hints::hint;
 use super::{Binder, Scope, Source, SourceColumn, Target};
@@ -23,11 +23,23 @@ use converted::Written;
 use olly_types::schema::Engine;
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
 /// The one cluster that there is: this node, as in ClickHouse's own configuration.
 pub(super) const CLUSTER: &str = "default";
+
+/// What `format([Name, ['structure',]] 'data')` has: rows of data in the query itself.
+struct Data {
+    name: String,
+    data: Arc<[u8]>,
+    structure: Option<String>,
+    columns: Vec<(String, Type)>,
+    /// Those that the structure gives, by their columns.
+    defaults: BTreeMap<String, String>,
+    is_stored: bool,
+}
 
 impl Binder<'_> {
     pub(crate) fn table_function(&self, f: &ast::FunctionCall, alias: Option<String>) -> Result<(Plan, Source)> {
@@ -36,6 +48,15 @@ impl Binder<'_> {
             source = super::virtuals::with_origin(source, "_table_function", &f.name);
         }
         Ok((plan, source))
+    }
+
+    /// The columns of a table function. Of `format` no rows are read for them, since these need not fit.
+    pub(crate) fn columns_of_function(&self, f: &ast::FunctionCall) -> Result<Vec<(String, Type)>> {
+        if f.name.eq_ignore_ascii_case("format") && f.settings.is_empty() {
+            return self.data(f).map(|data| data.columns);
+        }
+        let shown = self.table_function(f, None)?.1.columns.into_iter().filter(|c| c.asterisk);
+        Ok(shown.map(|c| (c.name.to_string(), c.ty)).collect())
     }
 
     fn rows_of_function(&self, f: &ast::FunctionCall, alias: Option<String>) -> Result<(Plan, Source)> {
@@ -104,7 +125,7 @@ impl Binder<'_> {
                 Ok(self.rows_source(&block, alias, None))
             }
             "file" => self.file(f, alias),
-            "format" => self.data(f, alias),
+            "format" => self.rows_of_data(self.data(f)?, alias),
             "dictionary" => match f.args.as_slice() {
                 [name] => self.dictionary_table(f, &self.name_of(f, name, &[])?, alias),
                 _ => Err(arguments(f, "the name of a dictionary")),
@@ -179,8 +200,7 @@ impl Binder<'_> {
         structure.map(|text| crate::ddl::create::structure_of_rows(self.env, &text)).transpose()
     }
 
-    /// `format([Name, ['structure',]] 'data')`: rows of data in the query itself.
-    fn data(&self, f: &ast::FunctionCall, alias: Option<String>) -> Result<(Plan, Source)> {
+    fn data(&self, f: &ast::FunctionCall) -> Result<Data> {
         let (name, structure, data) = match f.args.as_slice() {
             [data] => (None, None, data),
             [name, data] => (Some(name), None, data),
@@ -193,7 +213,8 @@ impl Binder<'_> {
             return Err(Error::new(Code::BadArguments, "The data of table function format must be a text"));
         };
         let settings = Rc::clone(&self.settings.borrow());
-        let context = SystemContext { is_stored: f.form.is_stored(), ..self.env.system_context(&settings) };
+        let is_stored = f.form.is_stored();
+        let context = SystemContext { is_stored, ..self.env.system_context(&settings) };
         let system = &self.env.shared.system;
         let (name, shown) = match name {
             Some(name) => (name, None),
@@ -201,9 +222,16 @@ impl Binder<'_> {
         };
         self.env.counters.used.note(Used::Format, &name);
         let (columns, defaults) = self.told_columns(structure.as_deref())?;
+        let columns = columns.or(shown).map_or_else(|| system.describe(&name, &data, &context), Ok)?;
+        Ok(Data { name, data, structure, columns, defaults, is_stored })
+    }
+
+    fn rows_of_data(&self, data: Data, alias: Option<String>) -> Result<(Plan, Source)> {
+        let Data { name, data, structure, columns: wanted, defaults, is_stored } = data;
+        let (settings, system) = (self.settings(), &self.env.shared.system);
+        let context = SystemContext { is_stored, ..self.env.system_context(&settings) };
         let described = structure.filter(|_| name.eq_ignore_ascii_case("Values") && defaults.is_empty());
         let mut held = self.env.memory.reserve(0)?;
-        let wanted = columns.or(shown).map_or_else(|| system.describe(&name, &data, &context), Ok)?;
         let read = if self.fills(&defaults)? {
             let given = system.given(&name, (&*data, &wanted), &context, &mut held)?;
             crate::insert::with_defaults(self.env, &given, &wanted, &defaults)
@@ -213,7 +241,7 @@ impl Binder<'_> {
         match (read, described) {
             (Err(e), Some(structure)) if e.code == Code::CannotParseText => self.computed(&structure, &data, alias),
             (block, _) => {
-                let mut block = self.unless_described(block)?.unwrap_or_else(|| Block::without_rows(&wanted));
+                let mut block = block?;
                 self.as_wanted(&mut block, &wanted)?;
                 held.resize(block.bytes())?;
                 self.env.hold(held);

@@ -86,7 +86,7 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     let mixed = if merges { Mixed::of(env, &own, &partition)? } else { Mixed::default() };
     // First, as in ClickHouse: a row that has expired still replaces or cancels earlier ones. And rows that are written anew lose
     // their places, by which the first of repeated ones is told.
-    if merges && (deduplicates || own.fold.is_some()) {
+    if deduplicates || own.fold.is_some() {
         settled(env, &own, |settled| {
             let is_folded = fold(env, &own, &partition, by, (!o.cleanup).then_some(settled))?.is_some();
             Ok(is_folded && (!o.cleanup || clean_up(env, &own, &partition, settled)?))

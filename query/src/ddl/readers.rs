@@ -72,10 +72,11 @@ pub(crate) fn without_alias_columns(t: &TableSchema, text: &str) -> Result<ast::
         inline_aliases(&mut value)?;
         all.push(ast::Expr { alias: Some(Box::new(ast::Ident::new(&*column.name))), ..value });
     }
-    expand_aliases(&mut all)?;
-    let mut e = all.swap_remove(0);
-    drop_aliases(&mut e);
-    Ok(e)
+    if all.len() > 1 {
+        expand_aliases(&mut all)?;
+        all.iter_mut().for_each(drop_aliases);
+    }
+    Ok(all.swap_remove(0))
 }
 
 /// Whether a key holds the column, itself or in an expression.

@@ -67,9 +67,8 @@ pub fn describe(env: &Arc<QueryEnv>, d: &ast::Describe) -> Result<Outcome> {
             if let Some(columns) = told_columns(env, f)? {
                 return described(env, names, columns.iter().map(description).collect());
             }
-            let source = with_binder(env, |b| b.described_function(f))?;
-            let given = source.columns.into_iter().filter(|c| c.asterisk).zip(1..);
-            let given: Vec<ColumnDef> = given.map(|(c, id)| ColumnDef::plain(id, &c.name, c.ty)).collect();
+            let given = with_binder(env, |b| b.columns_of_function(f))?.into_iter().zip(1..);
+            let given: Vec<ColumnDef> = given.map(|((name, ty), id)| ColumnDef::plain(id, &name, ty)).collect();
             let columns = with_binder(env, |b| b.declared_columns(f, &given))?;
             described(env, names, columns.iter().map(description).collect())
         }

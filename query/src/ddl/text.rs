@@ -27,7 +27,7 @@ pub fn create_table_text(t: &TableSchema, multiline: bool, settings: &Settings, 
         super::dictionary::text(t, multiline)
     } else if multiline {
         let line = create_table_line(t, inner.as_deref());
-        let one_line_types = settings.get("print_pretty_type_names") == Some("0");
+        let one_line_types = settings.bool_or("print_pretty_type_names", true).is_ok_and(|is_on| !is_on);
         let parsed = parse_statement(line.as_bytes(), ParseOptions::stored());
         parsed.map_or(line, |parsed| format_statement_with(&parsed, true, one_line_types))
     } else {

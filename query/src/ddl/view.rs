@@ -106,13 +106,16 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
                     database: database.unwrap_or(&env.database).into(),
                     name: to.name.value.as_str().into(),
                 };
+                let may_be_missing = is_lenient && !super::is_system(&named.database);
                 match crate::bind::table::find_table(env, database, &to.name.value) {
-                    Err(_) if is_lenient && named == schema.table_ref() => {
-                        let text = format!("Materialized view {named} cannot point to itself");
-                        return Err(Error::new(Code::BadArguments, text));
+                    Err(e) if may_be_missing && matches!(e.code, Code::UnknownTable | Code::UnknownDatabase) => {
+                        if named == schema.table_ref() {
+                            let text = format!("Materialized view {named} cannot point to itself");
+                            return Err(Error::new(Code::BadArguments, text));
+                        }
+                        // Inserts fail until it is made, as after it was dropped.
+                        named
                     }
-                    // Inserts fail until it is made, as after it was dropped.
-                    Err(e) if is_lenient && matches!(e.code, Code::UnknownTable | Code::UnknownDatabase) => named,
                     found => found.and_then(|target| fits(&target).map(|()| target.table_ref()))?,
                 }
             }

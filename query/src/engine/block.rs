@@ -3,7 +3,7 @@
 //! Invariant: columns are named, typed Arrow carriers of one length.
 
 use crate::func::coerce::{coerce, with_nulls_of_both};
-use arrow::array::{Array, ArrayRef, BooleanArray, BooleanBufferBuilder, new_empty_array};
+use arrow::array::{Array, ArrayRef, BooleanArray, BooleanBufferBuilder};
 use olly_types::{Code, Error, Result, Type};
 use std::collections::HashMap;
 
@@ -16,11 +16,6 @@ pub struct Block {
 }
 
 impl Block {
-    pub fn without_rows(header: &[(String, Type)]) -> Block {
-        let column = |(name, ty): &(String, Type)| (name.clone(), ty.clone(), new_empty_array(&ty.carrier()));
-        Block { columns: header.iter().map(column).collect(), rows: 0 }
-    }
-
     /// The same columns without rows.
     pub fn header(&self) -> Vec<(String, Type)> {
         self.columns.iter().map(|(n, t, _)| (n.clone(), t.clone())).collect()

@@ -31,7 +31,7 @@ struct Sought {
 
 impl Sought {
     fn new(work: Arc<Work>, right: &Schema, env: &QueryEnv) -> DfResult<Sought> {
-        let indexes = work.by.iter().map(|lookup| lookup.index(right)).collect::<DfResult<_>>()?;
+        let indexes = work.by.iter().map(|lookup| lookup.empty_index(right)).collect::<DfResult<_>>()?;
         Ok(Sought { work, indexes, held: env.memory.empty() })
     }
 

@@ -48,7 +48,7 @@ pub(super) struct Lookup {
 
 impl Lookup {
     /// An index without rows, for the keys of a right side of these columns.
-    pub(super) fn index(&self, right: &Schema) -> DfResult<Index> {
+    pub(super) fn empty_index(&self, right: &Schema) -> DfResult<Index> {
         Ok(Index::new(self.on.iter().map(|places| right.field(places[RIGHT]).data_type().clone()).collect())?)
     }
 
@@ -163,7 +163,7 @@ impl Table {
         let mut pieces: Vec<_> = empty.columns().iter().map(|c| vec![new_null_array(c.data_type(), 1)]).collect();
         let mut table = Table { indexes: Vec::new(), columns: Vec::new(), rows: 1, held: env.memory.empty() };
         for lookup in &work.by {
-            table.indexes.push((lookup.index(empty.schema_ref())?, Sorted::new(&lookup.compared, &empty)?));
+            table.indexes.push((lookup.empty_index(empty.schema_ref())?, Sorted::new(&lookup.compared, &empty)?));
         }
         while let Some(batch) = right.next().await {
             env.cancel.check().map_err(to_df)?;

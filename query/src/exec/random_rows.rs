@@ -45,8 +45,8 @@ impl RandomRows {
     /// Rows of a block: fewer than the settings allow where they would seem to have more than the `preferred` bytes.
     fn block_rows(&self, most: u64, preferred: u64) -> usize {
         let rows = self.limit.map_or(most, |limit| limit.clamp(1, most)) as f64;
-        let bytes = rows * self.columns.iter().map(|c| estimate(&c.column.ty, self.longest) as f64).sum::<f64>();
-        let share = if preferred > 0 { (preferred as f64 / bytes).min(1.) } else { 1. };
+        let bytes = rows * self.columns.iter().map(|c| estimate(&c.column.ty, self.longest)).sum::<u64>() as f64;
+        let share = if preferred > 0 && bytes > preferred as f64 { preferred as f64 / bytes } else { 1. };
         ((rows * share) as usize).max(1)
     }
 
@@ -150,7 +150,9 @@ impl TableProvider for RandomTable {
             let n = env.settings.batch_rows().min(rest.num_rows()).min(left);
             let batch = rest.slice(0, n);
             (rest, left) = (rest.slice(n, rest.num_rows() - n), left - n);
-            Ok(limits.read(n as u64, 0, batch.columns().iter().map(value_bytes).sum())?.then_some(batch))
+            // Also where no column is read, or no limit of bytes would end it.
+            let bytes = batch.columns().iter().map(value_bytes).sum::<u64>().max(n as u64);
+            Ok(limits.read(n as u64, 0, bytes)?.then_some(batch))
         });
         // As numbers without end, it is not declared so.
         Ok(Arc::new(SourceExec::new("ReadFromGenerateRandom".into(), schema, vec![pull], None, false)))

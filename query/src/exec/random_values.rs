@@ -1,4 +1,4 @@
-//! Columns of random values, of any type.
+//! Columns of random values: of all types that ClickHouse draws, and of Time and intervals.
 //!
 //! Invariant: the same seed gives ClickHouse's values. So it matters how many numbers each value takes, and in which order: a column
 //! is drawn as a whole, the lengths of its arrays before their items, and its values before their NULLs.
@@ -89,10 +89,12 @@ impl Random {
     }
 
     /// # Errors
-    /// 241 where the values do not fit, 128 for more items than a column holds, 48 for states of aggregates.
+    /// 241 where the values do not fit, 128 for more items than a column holds, 48 for states of aggregates and Nothing.
     pub(super) fn column(&mut self, ty: &Type, rows: usize, longest: Longest) -> Result<ArrayRef> {
         let values = match ty.unnamed() {
-            Type::AggregateFunction(_) => return Err(Error::unsupported(format!("random values of type {ty}"))),
+            Type::AggregateFunction(_) | Type::Nothing => {
+                return Err(Error::unsupported(format!("random values of type {ty}")));
+            }
             Type::LowCardinality(inner) => {
                 let (before, values) = (self.bytes, self.column(inner, rows, longest)?);
                 // Nearly all are distinct: the dictionary is a copy, with a key and a slot for each.
@@ -170,7 +172,7 @@ impl Random {
                 let ticks = (ten_to(*digits) as u64) << 32;
                 self.each(rows, |pcg| (pcg.draw() % ticks) as i64)
             }
-            // ClickHouse draws none of these two. They have less than a thousand hours.
+            // Less than a thousand hours.
             Type::Time(None) => self.each(rows, |pcg| pcg.draw() as i32 % 3_600_000),
             Type::Time(Some(digits)) => self.each(rows, |pcg| pcg.draw() as i64 % (3_600_000 * ten_to(*digits) as i64)),
             Type::Decimal(digits @ ..=9, _) => self.each(rows, |pcg| pcg.draw() as i32 % ten_to(*digits) as i32),

@@ -47,7 +47,7 @@ pub(super) fn make(env: &QueryEnv, plan: &mut Plan) -> Result<()> {
         return Ok(());
     }
     // Such functions would tell that rows are missing below them.
-    let sees_rows = plan.any_expr(&mut |e| !e.deterministic() || e.depends_on_order() || e.depends_on_block());
+    let sees_rows = plan.may_vary() || plan.any_expr(&mut |e| e.depends_on_order() || e.depends_on_block());
     make_under(env, plan, Vec::new(), !sees_rows)
 }
 

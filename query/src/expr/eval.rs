@@ -385,10 +385,12 @@ fn nulls(
     if given > 0 {
         meter::room(given as usize)?;
     }
-    if function.nulls == Nulls::Own || !types.iter().any(Type::is_nullable) {
+    // The type of a lambda is that of what it gives for each item, and says nothing of the row.
+    let of_rows = || args.iter().zip(types).filter(|(arg, _)| !matches!(arg, Column::Lambda(_))).map(|(_, ty)| ty);
+    if function.nulls == Nulls::Own || !of_rows().any(Type::is_nullable) {
         return called(function, &Call { args, types, result, rows, context });
     }
-    if types.iter().any(|t| matches!(t, Type::Nullable(n) if **n == Type::Nothing)) {
+    if of_rows().any(|t| matches!(t, Type::Nullable(n) if **n == Type::Nothing)) {
         return array_of(&vec![Value::Null; rows], result);
     }
     let mut merged: Option<NullBuffer> = None;
@@ -418,8 +420,11 @@ fn nulls(
         merged = NullBuffer::union(merged.as_ref(), array.logical_nulls().as_ref());
         inner.push(Column::Array(without_nulls(array, ty)?));
     }
-    let types: Vec<Type> =
-        types.iter().map(|t| if let Type::Nullable(t) = t { (**t).clone() } else { t.clone() }).collect();
+    let plain = |(arg, ty): (&Column, &Type)| match (arg, ty) {
+        (Column::Array(_) | Column::Const(_), Type::Nullable(inner)) => (**inner).clone(),
+        _ => ty.clone(),
+    };
+    let types: Vec<Type> = args.iter().zip(types).map(plain).collect();
     let plain_result = match result {
         Type::Nullable(t) => t,
         other => other,

@@ -448,5 +448,5 @@ fn timed(ty: &Type, other: &Type) -> Type {
         }
         _ => return ty.clone(),
     };
-    if ty.is_nullable() { Type::nullable(own) } else { own }
+    own.nullable_like(ty)
 }

@@ -283,7 +283,7 @@ fn extreme(call: &Call<'_>, relation: &str) -> Result<ArrayRef> {
             continue;
         }
         let types = [call.result.clone(), call.result.clone()];
-        let flag = if call.result.is_nullable() { Type::nullable(Type::UInt8) } else { Type::UInt8 };
+        let flag = Type::UInt8.nullable_like(call.result);
         let beats = |a: &ArrayRef, b: &ArrayRef| {
             let args = [a, b].map(|own| super::Column::Array(own.clone()));
             truth(

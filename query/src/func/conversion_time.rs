@@ -242,7 +242,7 @@ fn unix_type(args: &[Arg]) -> Result<Type> {
     }
     if ty.is_string() || ty.is_temporal() {
         zone(args.get(1), "toUnixTimestamp")?;
-        return Ok(if args[0].ty.is_nullable() { Type::nullable(Type::UInt32) } else { Type::UInt32 });
+        return Ok(Type::UInt32.nullable_like(&args[0].ty));
     }
     Err(illegal(ty, "toUnixTimestamp"))
 }
@@ -264,7 +264,7 @@ fn unix(call: &Call<'_>) -> Result<ArrayRef> {
         return convert(&array, &call.types[0], call.result, call.context, OnError::Fail);
     }
     let seconds = Type::DateTime(zone);
-    let seconds = if call.types[0].is_nullable() { Type::nullable(seconds) } else { seconds };
+    let seconds = seconds.nullable_like(&call.types[0]);
     if matches!(call.types[0].base(), Type::Date | Type::Date32) {
         // Days wrap here, whatever the settings say.
         let modes = super::Modes { behind_times: super::BehindTimes::Wraps, ..call.context.modes };

@@ -29,6 +29,7 @@ macro_rules! sorting {
         Function {
             name: $name,
             arity: ($arity, $arity + 1),
+            // Of those that take a count, which may be Nullable.
             nulls: if $arity == 1 { Nulls::Own } else { Nulls::Propagate },
             syntax: concat!($name, "([(k, v) -> …,] ", $arguments, ")"),
             description: $doc,

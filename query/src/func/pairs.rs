@@ -225,7 +225,7 @@ fn scalar(a: &ArrayRef, ta: &Type, b: &ArrayRef, tb: &Type, unknown: Option<Orde
 
 /// The names of an Enum's values.
 fn names(array: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
-    coerce(array, ty, &if ty.is_nullable() { Type::nullable(Type::String) } else { Type::String })
+    coerce(array, ty, &Type::String.nullable_like(ty))
 }
 
 /// Compares the digits of numbers of this scale with floats.

@@ -195,7 +195,7 @@ fn difference_type(args: &[Arg]) -> Result<Type> {
             return Err(Error::new(Code::IllegalTypeOfArgument, text));
         }
     };
-    Ok(if ty.is_nullable() { Type::nullable(plain) } else { plain })
+    Ok(plain.nullable_like(ty))
 }
 
 fn difference(c: &Call<'_>, first: bool) -> Result<ArrayRef> {

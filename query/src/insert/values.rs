@@ -359,7 +359,7 @@ impl Fields {
         }
         // CAST makes no FixedString of a number.
         if matches!(target.ty.base(), Type::FixedString(_)) && e.ty.base().is_number() {
-            let text = if e.ty.is_nullable() { Type::nullable(Type::String) } else { Type::String };
+            let text = Type::String.nullable_like(&e.ty);
             e = cast(e, &text, &self.context)?;
         }
         let e = match cast(e.clone(), &target.ty, &self.context) {

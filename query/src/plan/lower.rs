@@ -310,7 +310,7 @@ impl<'a> Lower<'a> {
         if plain != e.ty {
             return self.as_key(&Expr { ty: plain, kind: e.kind.clone() });
         }
-        let nullable = |t: Type| if e.ty.is_nullable() { Type::nullable(t) } else { t };
+        let nullable = |t: Type| t.nullable_like(&e.ty);
         match &e.ty {
             Type::LowCardinality(inner) => {
                 let plain = self.call("__coerce", e.clone(), (**inner).clone())?;

@@ -38,5 +38,7 @@ CREATE TABLE kept (name String, value UInt32) ENGINE = MergeTree ORDER BY value;
 INSERT INTO kept SELECT * FROM generateRandom('name String, value UInt32', 7) LIMIT 100000;
 SELECT count(), sum(cityHash64(*)) FROM kept;
 
+SELECT count() FROM generateRandom('a UInt8', 1) SETTINGS max_bytes_to_read = 100000;
+SELECT * FROM generateRandom('a Nullable(Nothing)', 1) LIMIT 1;
 SELECT * FROM generateRandom('a String', 1, 2000000000) LIMIT 0;
 SELECT * FROM generateRandom('a String', 1, 2, 2000000000) LIMIT 0;

@@ -8,6 +8,7 @@ SELECT k, arrayJoin((SELECT groupArray(v) FROM u WHERE u.k = t.k)) AS x FROM t O
 SELECT k FROM t WHERE arrayJoin([(SELECT max(v) FROM u WHERE u.k = t.k), 11]) = 11 ORDER BY k;
 SELECT k, arrayJoin(a) AS i, arrayJoin([(SELECT min(v) FROM u WHERE u.k = t.k), 0]) AS x FROM t ORDER BY ALL;
 SELECT k, arrayJoin([(SELECT max(v) FROM u WHERE u.k = t.k), 1]) AS x, row_number() OVER (ORDER BY k) FROM t ORDER BY ALL;
+SELECT number FROM numbers(2) WHERE number > 0 AND arrayJoin([(SELECT intDiv(1, number))]) > 0;
 -- ours: arrayJoin of a correlated subquery beside an aggregation
 SELECT k, arrayJoin([(SELECT max(v) FROM u WHERE u.k = t.k), 1]) AS x FROM t GROUP BY k ORDER BY ALL;
 

@@ -8,6 +8,7 @@ SELECT formatQuery('CREATE TABLE u (u Tuple(a Int8, b Int8)) ENGINE = Memory') A
 DESCRIBE format(JSONEachRow, '{"a": "x"}') SETTINGS schema_inference_hints = 'a UInt8';
 DESCRIBE format(CSV, 'a UInt8', 'x');
 SELECT * FROM format(CSV, 'a UInt8', 'x');
+CREATE VIEW bad AS SELECT * FROM format(CSV, 'a UInt8', 'x');
 DESCRIBE format(Nonsense, 'a UInt8', 'x');
 DESCRIBE format(JSONEachRow, '{"a": ');
 

@@ -188,7 +188,7 @@ impl Binder<'_> {
                 want.push(common);
             } else {
                 // The left side becomes the set's type; what does not fit is no member.
-                let whole = if p.ty.is_nullable() { Type::nullable(set_type(&p.ty)) } else { set_type(&p.ty) };
+                let whole = set_type(&p.ty).nullable_like(&p.ty);
                 let value = coerce(p.clone(), &whole, &self.env.context)?;
                 if is_time(&l) && is_time(&r) {
                     let ty = Type::nullable(r.clone());

@@ -119,7 +119,7 @@ impl Binder<'_> {
         let is_bare =
             keys.is_empty() && !distinct && by.is_none() && fills.is_empty() && fetched.is_some_and(|n| n > 0);
         let taken = ahead.and_then(|(skip, fetch)| skip.checked_add(fetch?)).filter(|_| is_bare);
-        crate::bind::table_function::note_reader(&mut plan, &exprs, taken);
+        crate::bind::table_function::fit_to_reader(&mut plan, &exprs, taken);
         // DataFusion would make one limit of two, between which rows are counted.
         // The list is computed behind both then, as in ClickHouse.
         let is_second = is_bare && !sel.with_ties && self.is_answer() && before_limit::is_limited(&plan);
@@ -202,7 +202,7 @@ impl Binder<'_> {
         }
         if limited && !is_second {
             // A sort that keeps the first rows has seen all.
-            let counts_all = is_exact && !matches!(plan, Plan::Sort { fetch: Some(_), .. }) && !is_numbers(&plan);
+            let counts_all = is_exact && !matches!(plan, Plan::Sort { fetch: Some(_), .. }) && !is_generated(&plan);
             let mut ends = None;
             if let Some(conditions) = range {
                 let (marked, own) = self.with_ends(plan, conditions, cut, sel)?;
@@ -254,16 +254,16 @@ fn as_they_are(exprs: &[(Col, Expr)]) -> Vec<(Col, Expr)> {
 }
 
 /// Whether each row is one of `numbers` or `generateRandom`, of which ClickHouse makes no more than a limit takes.
-fn is_numbers(plan: &Plan) -> bool {
+fn is_generated(plan: &Plan) -> bool {
     match plan {
-        Plan::Project { input, .. } | Plan::Extend { input, .. } => is_numbers(input),
+        Plan::Project { input, .. } | Plan::Extend { input, .. } => is_generated(input),
         other => matches!(other, Plan::Numbers { .. } | Plan::Random { .. }),
     }
 }
 
 /// How many rows reach a limit in ClickHouse: a sort and `numbers` give no more than `LIMIT n OFFSET -k` needs.
 fn reaching(plan: &Plan, cut: Cut, distinct: bool) -> usize {
-    let stops = !distinct && matches!(plan, Plan::Sort { .. }) || is_numbers(plan);
+    let stops = !distinct && matches!(plan, Plan::Sort { .. }) || is_generated(plan);
     match (cut.skip, cut.fetch) {
         (Count::Last(k), Some(Count::First(n))) if stops => n.saturating_add(k),
         _ => usize::MAX,

@@ -51,9 +51,9 @@ impl Binder<'_> {
     }
 }
 
-/// Tells random rows how the query reads them that has them in its FROM, on which their values depend in ClickHouse: its columns are
-/// drawn in the order in which the `list` and then its other clauses name them, and no more rows at once than its `limit` takes.
-pub(in crate::bind) fn note_reader(mut plan: &mut Plan, list: &[(Col, Expr)], mut limit: Option<usize>) {
+/// Fits random rows to the query that has them in its FROM, as ClickHouse does, whose values depend on that: columns are drawn in
+/// the order in which the `list` and then the other clauses name them, and no more rows at once than the `limit` takes.
+pub(in crate::bind) fn fit_to_reader(mut plan: &mut Plan, list: &[(Col, Expr)], mut limit: Option<usize>) {
     if !plan.any(Plan::is_random) {
         return;
     }
@@ -82,8 +82,8 @@ pub(in crate::bind) fn note_reader(mut plan: &mut Plan, list: &[(Col, Expr)], mu
     }
 }
 
-/// `SELECT *` of random rows as these themselves, so that who reads a table of them is their reader.
-pub(in crate::bind) fn without_list(bound: &mut Bound) {
+/// Takes the list off the `SELECT *` that a table of engine GenerateRandom stands for: the query that names the table is the reader.
+pub(in crate::bind) fn drop_list(bound: &mut Bound) {
     let Plan::Project { input, exprs } = &bound.plan else { return };
     let drawn = |id: ColId| exprs.iter().find(|(c, _)| c.id == id)?.1.as_column();
     let ids: Option<Vec<ColId>> = bound.columns.iter().map(|c| drawn(c.id)).collect();

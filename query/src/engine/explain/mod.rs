@@ -161,8 +161,9 @@ fn shown(env: &QueryEnv, table: &TableSchema, read: &ScanPlan) -> Option<(u64, u
     let mut parts = env.shown_parts(table.id)?;
     parts.retain(|p| p.rows.rows > 0);
     let is_whole = parts.iter().map(|p| p.rows.rows).sum::<u64>() == read.rows;
-    // Their bytes are not known here, but are no fewer than their rows.
-    is_whole.then(|| (parts.len() as u64, parts.iter().map(|p| p.granules(table, p.rows.rows)).sum()))
+    // Whether a part is compact goes by its bytes. Values of no fixed size are taken for short ones.
+    let row: u64 = table.declared_stored().map(|c| c.ty.carrier().primitive_width().unwrap_or(16) as u64).sum();
+    is_whole.then(|| (parts.len() as u64, parts.iter().map(|p| p.granules(table, p.rows.rows * row)).sum()))
 }
 
 /// Parts, rows and marks by database and table.

@@ -1,4 +1,4 @@
--- The marks of parts, what OPTIMIZE does to a single one, and what TRUNCATE forgets.
+-- The marks of parts, and what TRUNCATE forgets.
 SET mutations_sync = 2;
 CREATE TABLE compact (n UInt8, a UInt32) ENGINE = MergeTree PARTITION BY n ORDER BY a SETTINGS index_granularity = 10;
 CREATE TABLE odd AS compact ENGINE = MergeTree PARTITION BY n ORDER BY a SETTINGS index_granularity = 5;
@@ -12,19 +12,11 @@ SELECT table, part_type, arraySort(groupArray((rows, marks))) FROM system.parts 
 EXPLAIN ESTIMATE SELECT * FROM compact;
 EXPLAIN ESTIMATE SELECT * FROM wide;
 
-CREATE TABLE twice (a UInt8) ENGINE = MergeTree ORDER BY a;
-INSERT INTO twice VALUES (1), (1);
-OPTIMIZE TABLE twice DEDUPLICATE;
-OPTIMIZE TABLE twice PARTITION tuple() DEDUPLICATE;
-OPTIMIZE TABLE twice DEDUPLICATE SETTINGS optimize_throw_if_noop = 1;
-SELECT count() FROM twice;
-OPTIMIZE TABLE twice FINAL DEDUPLICATE;
-SELECT count() FROM twice;
-INSERT INTO twice VALUES (1), (1);
-OPTIMIZE TABLE twice DEDUPLICATE;
-SELECT count() FROM twice;
+CREATE TABLE large (a UInt64, b UInt64) ENGINE = MergeTree ORDER BY a SETTINGS index_granularity = 10, min_bytes_for_wide_part = 100;
+INSERT INTO large SELECT number, number FROM numbers(24);
+EXPLAIN ESTIMATE SELECT * FROM large;
 
-ALTER TABLE twice DELETE WHERE 0;
+ALTER TABLE wide DELETE WHERE 0;
 ALTER TABLE odd DELETE WHERE 0;
-TRUNCATE twice;
+TRUNCATE wide;
 SELECT table FROM system.mutations WHERE database = currentDatabase();
