@@ -34,7 +34,7 @@ impl<'a> Binder<'a> {
             return Ok(key);
         }
         let bound = self.unnamed(e, s)?;
-        s.note_written(&bound);
+        s.note_written(e, &bound);
         self.nullable_key(bound, s)
     }
 

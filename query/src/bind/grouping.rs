@@ -247,7 +247,10 @@ pub(super) fn needed<'e>(keys: impl Iterator<Item = &'e Expr>, s: &Scope<'_>) ->
 
 impl Scope<'_> {
     /// Notes what an expression of the query was bound to.
-    pub(super) fn note_written(&mut self, e: &Expr) {
+    pub(super) fn note_written(&mut self, text: &ast::Expr, e: &Expr) {
+        if self.has_sets && matches!(&text.kind, ast::ExprKind::Function(f) if f.name == "tuple") {
+            self.written_tuples.insert(e.key());
+        }
         if let Some(written) = self.written.as_mut().filter(|_| !self.in_aggregate && e.as_literal().is_none()) {
             written.insert(e.key());
         }

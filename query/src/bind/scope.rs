@@ -48,6 +48,8 @@ pub(crate) struct Scope<'q> {
     pub names_place: bool,
     /// Of GROUP BY ALL: [`Expr::key`] of the calls that are written outside of aggregates.
     pub written: Option<HashSet<String>>,
+    /// Beside sets of keys: the same of the tuples that are written as such.
+    pub written_tuples: HashSet<String>,
     /// The values of the columns of tables that are constants here and no constants to GROUP BY, named outside of aggregates.
     pub named_constants: Vec<Expr>,
     /// A name is a column's before it is an alias (`prefer_column_name_to_alias`).
@@ -154,6 +156,7 @@ impl<'q> Scope<'q> {
             names_virtual: false,
             names_place: false,
             written: None,
+            written_tuples: HashSet::new(),
             named_constants: Vec::new(),
             columns_first: false,
             twice: Vec::new(),

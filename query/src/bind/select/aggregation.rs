@@ -71,7 +71,7 @@ impl Binder<'_> {
             // What subqueries give are keys, as other values are.
             plan = self.join_subqueries(plan, None, s)?;
             if group.cube.is_none() {
-                for key in all_keys(&clauses.items, s).into_iter().flat_map(super::group_by::keys_of) {
+                for key in all_keys(&clauses.items, s).into_iter().flat_map(|key| super::group_by::keys_of(key, s)) {
                     group.add(key, self);
                 }
             }

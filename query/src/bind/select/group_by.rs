@@ -73,9 +73,10 @@ fn subsets(keys: &[usize], cube: bool) -> Result<Vec<Vec<usize>>> {
     Ok((0..1 << keys.len()).map(set).collect())
 }
 
-/// `(a, b)` is two keys.
-pub(super) fn keys_of(key: Expr) -> Vec<Expr> {
-    key.call("tuple").map(<[Expr]>::to_vec).unwrap_or_else(|| vec![key])
+/// `(a, b)` is two keys. A tuple that only the binder has made, as the item of a Nested, is one: that shows in sets of keys alone.
+pub(super) fn keys_of(key: Expr, s: &Scope<'_>) -> Vec<Expr> {
+    let parts = key.call("tuple").filter(|_| !s.has_sets || s.written_tuples.contains(&key.key()));
+    parts.map(<[Expr]>::to_vec).unwrap_or_else(|| vec![key])
 }
 
 impl Binder<'_> {
@@ -121,7 +122,7 @@ impl Binder<'_> {
     /// means depends on them.
     pub(super) fn sets_of_all(&self, items: &[Item], group: &mut GroupBy, s: &mut Scope<'_>) -> Result<bool> {
         let Some(cube) = group.cube.filter(|_| group.all) else { return Ok(false) };
-        for key in all_keys(items, s).into_iter().flat_map(keys_of) {
+        for key in all_keys(items, s).into_iter().flat_map(|key| keys_of(key, s)) {
             group.add(key, self);
         }
         if !group.keys.is_empty() {
@@ -189,7 +190,7 @@ impl Binder<'_> {
                         out.push(self.expr(part, s)?);
                     }
                 }
-                _ => out.extend(keys_of(self.list_expr(e, s)?)),
+                _ => out.extend(keys_of(self.list_expr(e, s)?, s)),
             }
         }
         Ok(out)
