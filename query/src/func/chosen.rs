@@ -29,9 +29,10 @@ pub const FUNCTIONS: &[Function] = &[
         },
         eval: |c| {
             let (x, low, high) = (value(c, 0)?, value(c, 1)?, value(c, 2)?);
-            // Arrow's comparisons take -0 for less than 0.
+            // Arrow's comparisons take -0 for less than 0, and a NaN with a sign, as that of 0 / 0, for less than all.
+            let unsigned = |f: f64| if f.is_nan() { f64::NAN } else { f + 0.0 };
             let [at, from, to] =
-                [&x, &low, &high].map(|a| changed_floats(a, |f| f + 0.0).unwrap_or_else(|| Arc::clone(a)));
+                [&x, &low, &high].map(|a| changed_floats(a, unsigned).unwrap_or_else(|| Arc::clone(a)));
             let less = |a: &ArrayRef, b: &ArrayRef| match is_flat(c.result.base()) {
                 true => cmp::lt(a, b).map_err(internal),
                 false => super::pairs::beats(a, b, c.result, Ordering::Less),
