@@ -164,10 +164,14 @@ INFERRED = {
 }
 
 
+@pytest.mark.parametrize("reads_rows", [False, True])
 @pytest.mark.parametrize("name", INFERRED)
-def test_inference_ends_with_its_query(shared, name):
+def test_inference_ends_with_its_query(shared, name, reads_rows):
     form, data, ends = INFERRED[name]
-    assert ending(shared, f"SELECT 1 FROM format({form}, {data}) LIMIT 0", b"", "identity", max_execution_time=DEADLINE) in ends | {TIMEOUT}
+    sql = f"SELECT 1 FROM format({form}, {data}) LIMIT 0" if reads_rows else f"DESCRIBE format({form}, {data})"
+    # What only reading the rows runs into does not end a DESCRIBE.
+    ends = ends if reads_rows else ends | {TAKEN}
+    assert ending(shared, sql, b"", "identity", max_execution_time=DEADLINE) in ends | {TIMEOUT}
     # The answer comes at the deadline, whether the work has ended or not.
     for _ in range(20):
         before = shared.cpu_seconds()

@@ -48,9 +48,7 @@ pub(super) fn is_untyped_null(e: &Expr) -> bool {
 /// Whether an argument is NULL itself and the call is NULL then, unless the function takes it for a value.
 pub(super) fn spreads(function: &Function, args: &[Expr]) -> bool {
     use Family::{Arithmetic, Array, Bit, DateTime, Map, Math, Tuple};
-    let wants_lambda = function.lambda_parameters.is_some()
-        && function.arity.0 > 1
-        && !["arrayPartial", "arrayTopK", "arrayBottomK", "mapPartial"].iter().any(|n| function.name.starts_with(n));
+    let wants_lambda = function.lambda_parameters.is_some() && function.arity.0 > 1;
     function.nulls == Nulls::Own
         && matches!(function.family, Arithmetic | Array | Bit | DateTime | Map | Math | Tuple)
         && !OTHERS.contains(&function.name)

@@ -45,8 +45,9 @@ pub(crate) struct Window {
 impl Scope<'_> {
     /// Whether a column is one of a window function, or has the items of an `arrayJoin` over one.
     pub fn of_window(&self, column: ColId) -> bool {
-        !self.windows.is_empty()
-            && self.with_items(self.windows.iter().map(|w| w.column.id).collect()).contains(&column)
+        let windows = self.windows.iter().map(|w| w.column.id);
+        let is_item = || self.pending.iter().any(|(id, _, _)| *id == column);
+        windows.clone().any(|id| id == column) || is_item() && self.with_items(windows.collect()).contains(&column)
     }
 
     /// Some columns, and those of the calls of `arrayJoin` over them.

@@ -3,8 +3,8 @@
 use crate::exec::QueryEnv;
 use crate::sql::ast;
 use crate::sql::display::format_expr;
-use arrow::datatypes::DataType;
 use olly_types::schema::ColumnDef;
+use olly_types::ty::fixed_width;
 use olly_types::{Code, Error, Result, Type};
 use std::mem::discriminant;
 
@@ -207,8 +207,5 @@ fn leaves<'a>(ty: &'a Type, out: &mut Vec<&'a Type>) {
 
 /// Bytes of a value of fixed size.
 fn width(ty: &Type) -> Option<usize> {
-    match ty.carrier() {
-        DataType::FixedSizeBinary(n) => usize::try_from(n).ok(),
-        other => other.primitive_width(),
-    }
+    fixed_width(&ty.carrier())
 }

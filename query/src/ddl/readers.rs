@@ -66,8 +66,12 @@ pub(crate) fn inputs<'t>(t: &'t TableSchema, mut texts: Vec<&'t str>) -> Vec<&'t
 /// # Errors
 /// Those of syntax; 168 where that makes too much of it.
 pub(crate) fn without_alias_columns(t: &TableSchema, text: &str) -> Result<ast::Expr> {
+    let is_alias = |c: &ColumnDef| c.default_kind == DefaultKind::Alias;
+    if !t.columns.iter().any(is_alias) {
+        return expression_of(text);
+    }
     let mut all = vec![expression_of(text)?];
-    for column in inputs(t, vec![text]).into_iter().filter(|c| c.default_kind == DefaultKind::Alias) {
+    for column in inputs(t, vec![text]).into_iter().filter(|c| is_alias(c)) {
         let mut value = expression_of(column.default.as_deref().unwrap_or_default())?;
         inline_aliases(&mut value)?;
         all.push(ast::Expr { alias: Some(Box::new(ast::Ident::new(&*column.name))), ..value });

@@ -2,11 +2,11 @@
 
 use super::QueryEnv;
 use super::source::{Pull, SourceExec};
-use crate::plan::lower::field;
+use crate::plan::lower::schema_of;
 use crate::plan::udf::from_df;
-use crate::plan::{Col, Made, column_name};
+use crate::plan::{Col, Made};
 use arrow::array::{RecordBatch, RecordBatchOptions};
-use arrow::datatypes::{Schema, SchemaRef};
+use arrow::datatypes::SchemaRef;
 use async_trait::async_trait;
 use datafusion::catalog::{Session, TableProvider};
 use datafusion::common::Result as DfResult;
@@ -24,8 +24,7 @@ pub struct MadeTable {
 
 impl MadeTable {
     pub fn new(columns: &[Col], rows: &Arc<Made>, env: &QueryEnv) -> MadeTable {
-        let fields: Vec<_> = columns.iter().map(|c| field(&column_name(c.id), &c.ty)).collect();
-        MadeTable { schema: Arc::new(Schema::new(fields)), rows: Arc::clone(rows), most: env.settings.batch_rows() }
+        MadeTable { schema: schema_of(columns), rows: Arc::clone(rows), most: env.settings.batch_rows() }
     }
 }
 

@@ -5,22 +5,23 @@
 use super::QueryEnv;
 use super::limits::{Limit, ReadLimits};
 use super::node::Env;
-use super::random_values::{Longest, Random, width};
+use super::random_values::{Longest, Random};
 use super::source::{Pull, SourceExec};
 use crate::engine::Settings;
 use crate::expr::internal;
 use crate::func::array::lists;
-use crate::plan::lower::field;
+use crate::plan::Col;
+use crate::plan::lower::schema_of;
 use crate::plan::udf::to_df;
-use crate::plan::{Col, column_name};
 use arrow::array::{ArrayRef, RecordBatch, RecordBatchOptions};
-use arrow::datatypes::{Schema, SchemaRef};
+use arrow::datatypes::SchemaRef;
 use async_trait::async_trait;
 use datafusion::catalog::{Session, TableProvider};
 use datafusion::common::Result as DfResult;
 use datafusion::logical_expr::{Expr as DfExpr, TableType};
 use datafusion::physical_plan::ExecutionPlan;
 use olly_types::batch::value_bytes;
+use olly_types::ty::fixed_width;
 use olly_types::{Result, Type};
 use std::sync::Arc;
 
@@ -85,7 +86,7 @@ fn estimate(ty: &Type, longest: Longest) -> u64 {
         Type::Array(item) => OFFSET + estimate(item, longest),
         Type::Map(key, value) => 2 * OFFSET + estimate(key, longest) + estimate(value, longest),
         Type::Tuple(elements) => elements.iter().map(|(_, ty)| estimate(ty, longest)).sum(),
-        fixed => width(fixed) as u64,
+        fixed => fixed_width(&fixed.carrier()).unwrap_or_default() as u64,
     }
 }
 
@@ -102,9 +103,8 @@ pub struct RandomTable {
 impl RandomTable {
     /// `settings`: those of the query that has it in its FROM.
     pub fn new(rows: &RandomRows, settings: &Settings, env: &Arc<QueryEnv>) -> Result<RandomTable> {
-        let fields: Vec<_> = rows.columns.iter().map(|c| field(&column_name(c.column.id), &c.column.ty)).collect();
         Ok(RandomTable {
-            schema: Arc::new(Schema::new(fields)),
+            schema: schema_of(rows.columns.iter().map(|c| &c.column)),
             rows: rows.clone(),
             block: (settings.block_rows()?, settings.u64_or("preferred_block_size_bytes", 1_000_000)?),
             limits: Limit::all(settings)?,

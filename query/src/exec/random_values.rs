@@ -8,12 +8,13 @@ use crate::expr::internal;
 use crate::func::array::{lists, offsets_of};
 use crate::func::coerce::coerce;
 use crate::func::hash_algorithms::sip;
+use crate::func::pcg::Pcg;
 use arrow::array::{ArrayData, ArrayRef, BinaryViewBuilder, BooleanArray, StructArray, make_array};
 use arrow::buffer::{BooleanBuffer, Buffer};
 use arrow::datatypes::{ArrowNativeType, DataType, i256};
 use olly_types::budget::Reservation;
 use olly_types::text::uuid_from_halves;
-use olly_types::ty::{FIRST_DAY_OF_TABLE, LAST_DAY_OF_TABLE, Wide};
+use olly_types::ty::{FIRST_DAY_OF_TABLE, LAST_DAY_OF_TABLE, Wide, fixed_width};
 use olly_types::{Error, Result, Type};
 use std::sync::Arc;
 
@@ -21,28 +22,6 @@ use std::sync::Arc;
 const NULLS: u64 = 16;
 /// Bytes that are asked of the query's memory at once.
 const STEP: u64 = 1 << 18;
-
-/// O'Neill's `pcg64` (`setseq_xsl_rr_128_64`) with its default increment.
-struct Pcg(u128);
-
-impl Pcg {
-    const INCREMENT: u128 = 0x5851_F42D_4C95_7F2D_1405_7B7E_F767_814F;
-
-    fn new(seed: u64) -> Pcg {
-        let mut pcg = Pcg(u128::from(seed).wrapping_add(Pcg::INCREMENT));
-        pcg.draw();
-        pcg
-    }
-
-    fn draw(&mut self) -> u64 {
-        self.0 = self.0.wrapping_mul(0x2360_ED05_1FC6_5DA4_4385_DF64_9FCC_F645).wrapping_add(Pcg::INCREMENT);
-        ((self.0 >> 64) as u64 ^ self.0 as u64).rotate_right((self.0 >> 122) as u32)
-    }
-
-    fn draw_wide(&mut self) -> u128 {
-        u128::from(self.draw()) | u128::from(self.draw()) << 64
-    }
-}
 
 /// How many bytes a text, and how many items an array may have.
 #[derive(Clone, Copy, Debug)]
@@ -193,7 +172,7 @@ impl Random {
                 wide.from_wire(&mut values);
                 Ok(Buffer::from_vec(values))
             }
-            other => self.bytes(rows, width(other)),
+            other => self.bytes(rows, fixed_width(&other.carrier()).unwrap_or_default()),
         }
     }
 
@@ -211,12 +190,4 @@ impl Random {
 
 fn member<T: Copy + Default>(members: &[(Arc<str>, T)], number: u64) -> T {
     members.get((number % members.len().max(1) as u64) as usize).map(|(_, value)| *value).unwrap_or_default()
-}
-
-/// Bytes of a value of a type in which all have one size.
-pub(super) fn width(ty: &Type) -> usize {
-    match ty.carrier() {
-        DataType::FixedSizeBinary(bytes) => bytes as usize,
-        other => other.primitive_width().unwrap_or_default(),
-    }
 }

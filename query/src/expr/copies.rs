@@ -13,9 +13,8 @@ const VIEW: usize = 16;
 fn width(ty: &DataType) -> usize {
     match ty {
         DataType::Struct(fields) => fields.iter().map(|field| width(field.data_type())).sum(),
-        DataType::FixedSizeBinary(bytes) => *bytes as usize,
         DataType::BinaryView => VIEW,
-        other => other.primitive_width().unwrap_or(4),
+        other => olly_types::ty::fixed_width(other).unwrap_or(4),
     }
 }
 

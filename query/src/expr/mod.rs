@@ -198,6 +198,10 @@ impl Expr {
         }
         if lambdas == 0 { self.clone() } else { moved(self, lambdas, 0) }
     }
+    /// [`Expr::rewrite`] for putting columns in the place of parts. A constant stays one: a function may take no column there.
+    pub fn rewrite_varying(&self, f: &mut dyn FnMut(&Expr) -> Option<Expr>) -> Expr {
+        self.rewrite(&mut |x| if x.as_literal().is_some() { None } else { f(x) })
+    }
     /// The expression with each part that `f` answers replaced by the answer, from the top.
     pub fn rewrite(&self, f: &mut dyn FnMut(&Expr) -> Option<Expr>) -> Expr {
         if let Some(e) = f(self) {

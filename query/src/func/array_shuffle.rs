@@ -4,6 +4,7 @@
 use super::array::{choose, item, list_of};
 use super::array_union::ARRAYS;
 use super::num::*;
+use super::pcg::Pcg;
 use super::{Arg, Call, Function};
 use crate::expr::meter;
 use arrow::array::ArrayRef;
@@ -89,31 +90,6 @@ fn shuffled(args: &[Arg], name: &str) -> Result<Type> {
     Ok(ty)
 }
 
-/// PCG's `mcg_xsl_rr_128_64`.
-struct Pcg(u128);
-
-impl Pcg {
-    fn of(seed: u64) -> Pcg {
-        Pcg(u128::from(seed) | 3)
-    }
-    fn draw(&mut self) -> u64 {
-        self.0 = self.0.wrapping_mul(0x2360_ED05_1FC6_5DA4_4385_DF64_9FCC_F645);
-        ((self.0 >> 64) as u64 ^ self.0 as u64).rotate_right((self.0 >> 122) as u32)
-    }
-    fn below(&mut self, n: u32) -> u32 {
-        if n < 2 {
-            return 0;
-        }
-        let unused = (n - 1).leading_zeros();
-        loop {
-            let drawn = (self.draw() as u32) << unused >> unused;
-            if drawn < n {
-                return drawn;
-            }
-        }
-    }
-}
-
 /// The numbers of the elements with random ones in the first `limit` places.
 fn mixed(from: u32, to: u32, limit: usize, mut below: impl FnMut(u32) -> u32) -> Result<Vec<u32>> {
     let mut order: Vec<u32> = (from..to).collect();
@@ -134,9 +110,9 @@ fn shuffle(call: &Call<'_>, limit: Option<usize>, seed: usize) -> Result<ArrayRe
     };
     let mut random = if call.args.len() > seed {
         // One generator for all rows of a block.
-        Pcg::of(vals::<i64>(call, seed)?.get(0) as u64)
+        Pcg::fast(vals::<i64>(call, seed)?.get(0) as u64)
     } else {
-        Pcg::of(super::other::generator(call).random())
+        Pcg::fast(super::other::generator(call).random())
     };
     choose(&list_of(call, 0)?, call.result, |from, to, _| {
         let all = (to - from) as usize;

@@ -129,6 +129,7 @@ mod pairs;
 pub(crate) mod parse_time;
 mod parse_us;
 mod patterns;
+pub(crate) mod pcg;
 mod phrases;
 mod planner;
 mod polygons;

@@ -20,6 +20,7 @@ use arrow::array::{Array, ArrayData, ArrayRef, AsArray, BinaryViewArray, make_ar
 use arrow::buffer::{Buffer, NullBuffer};
 use arrow::datatypes::{DataType, UInt32Type};
 use olly_types::batch::dictionary_of;
+use olly_types::ty::fixed_width;
 use olly_types::views::TextColumn;
 use olly_types::{Code, Error, Result, Type};
 use std::ops::Range;
@@ -37,10 +38,7 @@ fn no_key(carrier: &DataType) -> Error {
 }
 
 fn width(carrier: &DataType) -> Result<usize> {
-    match carrier {
-        DataType::FixedSizeBinary(bytes) => Ok(*bytes as usize),
-        other => other.primitive_width().ok_or_else(|| no_key(other)),
-    }
+    fixed_width(carrier).ok_or_else(|| no_key(carrier))
 }
 
 fn put_length(length: usize, out: &mut Vec<u8>) {

@@ -109,11 +109,8 @@ fn of_bytes(bytes: &[u8]) -> Option<u64> {
 /// Bytes of a type's values, where all have as many.
 pub(crate) fn width(ty: &Type) -> Option<usize> {
     match ty {
-        Type::FixedString(n) => Some(*n as usize),
-        Type::Uuid | Type::Ipv6 => Some(16),
-        Type::Wide(w) => Some(w.bytes()),
         Type::Nullable(_) => None,
-        t => t.carrier().primitive_width(),
+        t => olly_types::ty::fixed_width(&t.carrier()),
     }
 }
 

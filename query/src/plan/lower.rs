@@ -162,8 +162,7 @@ impl<'a> Lower<'a> {
                 nodes::scan(self.temporary(), Arc::new(RandomTable::new(rows, settings, self.env)?))
             }
             Plan::Values { columns, arrays, rows } => {
-                let fields: Vec<Field> = columns.iter().map(|c| field(&column_name(c.id), &c.ty)).collect();
-                let schema = Arc::new(Schema::new(fields));
+                let schema = schema_of(columns);
                 let options = arrow::array::RecordBatchOptions::new().with_row_count(Some(*rows));
                 let batch = RecordBatch::try_new_with_options(Arc::clone(&schema), arrays.clone(), &options)
                     .map_err(crate::expr::internal)?;
@@ -580,6 +579,11 @@ impl<'a> Lower<'a> {
 /// A number of rows as DataFusion takes it: nothing has more. It adds up the limits and offsets of nested queries, in 63 bits.
 fn rows(n: usize) -> usize {
     n.min(1 << 50)
+}
+
+/// The Arrow schema of a leaf that gives these columns.
+pub fn schema_of<'c>(columns: impl IntoIterator<Item = &'c Col>) -> Arc<Schema> {
+    Arc::new(Schema::new(columns.into_iter().map(|c| field(&column_name(c.id), &c.ty)).collect::<Vec<_>>()))
 }
 
 /// The Arrow field of one of our columns.

@@ -168,13 +168,17 @@ class Conformance:
             sql = rng.choice(variants.originals())
             for _ in range(CHANGES):
                 changed = variants.variant(sql, rng)
-                _, error = self.pair.mine(changed, max_execution_time=1)
-                kind = "answered" if error is None else "defect" if code_of(error) in DEFECTS else "refused"
+                kind, error = self.variant(changed)
                 self.count["variants"][kind] += 1
                 if kind == "answered":
                     sql = changed
-                elif kind == "defect" and not self.is_flood("variants", kind, error[:400]):
-                    self.found("variants", kind, [changed], error[:400])
+                elif kind == "defect" and not self.is_flood("variants", kind, error):
+                    self.found("variants", kind, [changed], error)
+
+    def variant(self, sql):
+        """How it ends, and its error."""
+        _, error = self.pair.mine(sql, max_execution_time=1)
+        return "answered" if error is None else "defect" if code_of(error) in DEFECTS else "refused", error and error[:400]
 
     def again(self, findings):
         """Asks what was found before; what still differs stays found."""
@@ -183,6 +187,9 @@ class Conformance:
             if finding["area"] == "logic":
                 why = logic.check(self.pair.mine, finding["sql"])
                 still = why not in (None, "refused")
+            elif finding["area"] == "variants":
+                kind, why = self.variant(finding["sql"][0])
+                still = kind == finding["kind"]
             else:
                 kind, why, _ = self.pair.outcome(generate.Statement(finding["sql"], finding["unordered"]))
                 still = kind == finding["kind"]

@@ -83,7 +83,7 @@ class Pair:
             with contextlib.suppress(ConnectionError, http.client.HTTPException):
                 self.ours.send(sql, fmt=FORMAT, **settings)
 
-    def _receive(self, sql, again=True):
+    def _receive(self, sql, again=True, **settings):
         """(answer, None) or (None, error)."""
         try:
             answer = self.ours.receive().decode("utf-8", "surrogateescape")
@@ -95,7 +95,7 @@ class Pair:
             end = error.partial[-600:].decode("utf-8", "replace")
             if again and not code_of(end):
                 # The server gives a client up that takes nothing for long, as this one while chDB works.
-                self._send(sql)
+                self._send(sql, **settings)
                 return self._receive(sql, again=False)
             return None, end
         except (OSError, http.client.HTTPException) as error:
@@ -103,7 +103,7 @@ class Pair:
             if self.revive():
                 return None, f"the server ended: {error!r}"
             if again:
-                self._send(sql)
+                self._send(sql, **settings)
                 return self._receive(sql, again=False)
             return None, f"no answer: {error!r}"
         return (None, answer) if "DB::Exception" in answer[-600:] else (answer, None)
@@ -111,7 +111,7 @@ class Pair:
     def mine(self, sql, **settings):
         """OllyStack's (answer, None) or (None, error)."""
         self._send(sql, **settings)
-        return self._receive(sql)
+        return self._receive(sql, **settings)
 
     def theirs(self, sql):
         """chDB's."""

@@ -80,6 +80,14 @@ impl Type {
     }
 }
 
+/// Bytes of a value, where all of a carrier have as many.
+pub fn fixed_width(carrier: &DataType) -> Option<usize> {
+    match carrier {
+        DataType::FixedSizeBinary(bytes) => usize::try_from(*bytes).ok(),
+        other => other.primitive_width(),
+    }
+}
+
 /// The Arrow field of a column of this type: its carrier, nullable exactly where the type is.
 pub fn carrier_field(name: &str, ty: &Type) -> FieldRef {
     Arc::new(Field::new(name, ty.carrier(), ty.is_nullable()))

@@ -11,7 +11,7 @@ mod text;
 mod wide;
 
 pub use aggregate::StateOf;
-pub use carrier::carrier_field;
+pub use carrier::{carrier_field, fixed_width};
 pub use families::{FAMILIES, in_any_case};
 pub use geo::Geo;
 use std::sync::Arc;

@@ -67,10 +67,7 @@ impl Binder<'_> {
         for name in &mut names {
             let id = name.target.and_then(|place| outputs.get(place)).map(|o| o.id);
             let target = exprs.iter().find(|(c, _)| Some(c.id) == id).map(|(c, e)| (c.id, e.key()));
-            name.expr = name.expr.rewrite(&mut |x| {
-                if x.as_literal().is_some() {
-                    return None;
-                }
+            name.expr = name.expr.rewrite_varying(&mut |x| {
                 let key = x.key();
                 if let Some(id) = known.get(&key).filter(|_| sorted.contains(&key)) {
                     return Some(Expr::column(*id, x.ty.clone()));

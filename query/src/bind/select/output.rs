@@ -83,9 +83,7 @@ impl Binder<'_> {
             if distinct {
                 // What follows from the list is computed behind DISTINCT. WITH FILL needs a column to make values of.
                 let seen: BTreeSet<ColId> = exprs.iter().map(|(c, _)| c.id).collect();
-                // A constant stays one, also where the list shows it: a function may take no column.
-                let listed = |x: &Expr| known.get(&x.key()).filter(|_| x.as_literal().is_none());
-                let out = e.rewrite(&mut |x| listed(x).map(|id| Expr::column(*id, x.ty.clone())));
+                let out = e.rewrite_varying(&mut |x| known.get(&x.key()).map(|id| Expr::column(*id, x.ty.clone())));
                 if out.columns().iter().all(|c| seen.contains(c)) && (!is_filled || out.as_column().is_some()) {
                     return out;
                 }

@@ -46,10 +46,7 @@ impl Binder<'_> {
 
     /// A condition over the columns of `exprs`, which gets those that it lacks. `known`: these columns by [`Expr::key`].
     pub(super) fn over_list(&self, e: &Expr, known: &mut HashMap<String, ColId>, exprs: &mut Vec<(Col, Expr)>) -> Expr {
-        e.rewrite(&mut |x| {
-            if x.as_literal().is_some() {
-                return None;
-            }
+        e.rewrite_varying(&mut |x| {
             let key = x.key();
             if matches!(x.kind, ExprKind::Column(_)) && !known.contains_key(&key) {
                 let id = self.fresh();

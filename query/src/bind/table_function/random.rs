@@ -54,7 +54,7 @@ impl Binder<'_> {
 /// Fits random rows to the query that has them in its FROM, as ClickHouse does, whose values depend on that: columns are drawn in
 /// the order in which the `list` and then the other clauses name them, and no more rows at once than the `limit` takes.
 pub(in crate::bind) fn fit_to_reader(mut plan: &mut Plan, list: &[(Col, Expr)], mut limit: Option<usize>) {
-    if !plan.any(Plan::is_random) {
+    if !reads_random(plan) {
         return;
     }
     let mut read: Vec<ColId> = Vec::new();
@@ -79,6 +79,14 @@ pub(in crate::bind) fn fit_to_reader(mut plan: &mut Plan, list: &[(Col, Expr)], 
             }
             _ => return,
         }
+    }
+}
+
+/// Whether [`fit_to_reader`] would come to random rows. It is asked for every query, so it looks no further than that does.
+fn reads_random(plan: &Plan) -> bool {
+    match plan {
+        Plan::Filter { input, .. } | Plan::ArrayJoin { input, .. } | Plan::Extend { input, .. } => reads_random(input),
+        other => other.is_random(),
     }
 }
 

@@ -19,6 +19,7 @@ use crate::sql::display::{format_query, format_statement};
 use datafusion::logical_expr::LogicalPlan;
 use datafusion::physical_plan::{ExecutionPlan, displayable};
 use olly_types::port::ScanPlan;
+use olly_types::ty::fixed_width;
 use olly_types::{Code, Error, Result, TableSchema, Type, Value};
 use settings::Settings;
 use std::collections::BTreeMap;
@@ -162,7 +163,7 @@ fn shown(env: &QueryEnv, table: &TableSchema, read: &ScanPlan) -> Option<(u64, u
     parts.retain(|p| p.rows.rows > 0);
     let is_whole = parts.iter().map(|p| p.rows.rows).sum::<u64>() == read.rows;
     // Whether a part is compact goes by its bytes. Values of no fixed size are taken for short ones.
-    let row: u64 = table.declared_stored().map(|c| c.ty.carrier().primitive_width().unwrap_or(16) as u64).sum();
+    let row: u64 = table.declared_stored().map(|c| fixed_width(&c.ty.carrier()).unwrap_or(16) as u64).sum();
     is_whole.then(|| (parts.len() as u64, parts.iter().map(|p| p.granules(table, p.rows.rows * row)).sum()))
 }
 
