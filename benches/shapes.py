@@ -114,6 +114,15 @@ SHAPES = {
     "differences of buckets": f"SELECT sum(arraySum(arrayDifference(counts))) FROM {HISTOGRAMS}",
     "random rows": "SELECT sum(cityHash64(*)) FROM (SELECT * FROM generateRandom('t DateTime, s String, a Array(UInt32)', 1) LIMIT 1000000) SETTINGS max_threads = 1",
     "a moving average": "SELECT round(sum(mean)) FROM (SELECT avg(f) OVER (PARTITION BY k ORDER BY id ROWS 10 PRECEDING) AS mean FROM {f})",
+    "the row before, by ASOF": "SELECT sum(b.id) FROM {f} a ASOF JOIN {f} b ON a.k = b.k AND a.t64 > b.t64",
+    "numbers that two queries have": "SELECT count() FROM (SELECT u FROM {f} INTERSECT SELECT toUInt32(id) FROM {f})",
+    "texts but those of another query": "SELECT count() FROM (SELECT s FROM {f} EXCEPT SELECT s FROM {f} WHERE u < 50000)",
+    "the first row of each text": "SELECT count() FROM (SELECT s FROM {f} LIMIT 1 BY s)",
+    "the most frequent of many numbers": "SELECT topK(10)(u) FROM {f} FORMAT Null",
+    "the services of each user": "SELECT sum(length(all)) FROM (SELECT groupUniqArray(k) AS all FROM {f} GROUP BY u)",
+    "timings of each user": "SELECT sum(q) FROM (SELECT quantileTiming(0.9)(id % 5000) AS q FROM {f} GROUP BY u)",
+    "the ten least": "SELECT k, groupArraySorted(10)(u) FROM {f} GROUP BY k ORDER BY k",
+    "quantiles by bins": "SELECT k, quantileBFloat16(0.9)(u), round(quantileDD(0.01, 0.9)(u)) FROM {f} GROUP BY k ORDER BY k",
     "OR of numbers": f"SELECT count() FROM {{f}} WHERE {NUMBERS}",
 }
 

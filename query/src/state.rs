@@ -145,6 +145,16 @@ fn value_at_depth(r: &mut Reader<'_>, depth: usize) -> Result<Value> {
     })
 }
 
+/// A number as a value: its kind, and its eight bytes.
+pub type Number = [u8; 9];
+
+/// The numbers of one kind with which the values begin, `most` of them at most. Many aggregates hold nothing else.
+pub fn leading_numbers<'a>(r: &Reader<'a>, most: usize) -> &'a [Number] {
+    let all = r.0.as_chunks().0;
+    let of = r.0.first().filter(|of| matches!(**of, kind::UINT | kind::INT | kind::FLOAT));
+    &all[..all.iter().take(most).take_while(|number: &&Number| number.first() == of).count()]
+}
+
 /// The bytes of the next value, which [`take_value`] would take without an error.
 pub fn take_encoded<'a>(r: &mut Reader<'a>) -> Result<&'a [u8]> {
     let mut rest = Reader(r.0);

@@ -1,6 +1,6 @@
 //! quantileBFloat16 and quantileBFloat16Weighted: of values rounded to the upper half of a Float32, which are few.
 
-use super::groups::{Group, Grouped};
+use super::groups::{Group, Grouped, Seeded, sorted};
 use super::quantile::result_type;
 use super::sampled::{Spec, is_taken, sampled};
 use super::weighted::whole_weight;
@@ -10,7 +10,7 @@ use crate::func::num::{illegal, natives};
 use crate::state::Reader;
 use arrow::array::ArrayRef;
 use olly_types::{Result, Type};
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 const PLAIN: [Aggregate; 2] = sampled!(
     "quantileBFloat16",
@@ -48,14 +48,14 @@ fn value_type(name: &str, args: &[Type]) -> Result<Type> {
 
 /// How often each value was met, by the upper bits of it. State: pairs by ascending bits.
 #[derive(Default)]
-struct Counts(BTreeMap<u32, u64>);
+struct Counts(HashMap<u32, u64, Seeded>);
 
 impl Counts {
     fn count(&mut self, bits: u32, times: u64) -> isize {
-        let before = self.0.len();
+        let before = self.0.capacity();
         let count = self.0.entry(bits).or_default();
         *count = count.wrapping_add(times);
-        (self.0.len() - before) as isize * 24
+        (self.0.capacity() - before) as isize * 20
     }
 }
 
@@ -70,7 +70,7 @@ impl Group for Counts {
         Ok(if value.is_nan() { 0 } else { self.count(value.to_bits() >> 16, weights.as_ref().map_or(1, |w| w[row])) })
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        self.0.iter().for_each(|(bits, count)| (*bits, *count).put(out));
+        sorted(&self.0).into_iter().for_each(|(bits, count)| (*bits, *count).put(out));
         Ok(())
     }
     fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
@@ -86,7 +86,7 @@ impl Group for Counts {
         let mut out = Vec::with_capacity(groups.len() * spec.levels.len());
         for group in groups {
             let mut values: Vec<(f32, f64)> =
-                group.0.iter().map(|(bits, count)| (f32::from_bits(bits << 16), *count as f64)).collect();
+                sorted(&group.0).into_iter().map(|(bits, count)| (f32::from_bits(bits << 16), *count as f64)).collect();
             // 0 and -0 are equal here.
             values.sort_by(|a, b| a.0.partial_cmp(&b.0).unwrap_or(std::cmp::Ordering::Equal));
             let all: f64 = values.iter().map(|(_, count)| count).sum();

@@ -1,14 +1,14 @@
 //! groupArray, groupUniqArray: groups that hold values.
 
 use super::encoded::{Builder, Scratch, append, put_row, room_for};
-use super::entries::{Entries, Place};
+use super::entries::{Entries, RowKeys, hash_of};
 use super::groups::{Group, Grouped};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
 use crate::expr::{internal, meter, metered};
 use crate::func::array::lists;
 use crate::func::num::bits;
 use crate::func::set_order::{MOST, SetMembers};
-use crate::state::{Reader, kind, put_bytes, take_encoded};
+use crate::state::{Reader, kind, leading_numbers, put_bytes, take_encoded};
 use arrow::array::{Array, ArrayRef, UInt32Array};
 use arrow::datatypes::DataType;
 use arrow::row::{RowConverter, SortField};
@@ -132,7 +132,9 @@ impl Group for List {
         Ok(())
     }
     fn merge(&mut self, spec: &Spec, state: &[u8]) -> Result<isize> {
-        let (mut r, mut len, mut bytes) = (Reader(state), self.len, 0);
+        let mut r = Reader(state);
+        let numbers = leading_numbers(&r, spec.0.saturating_sub(self.len));
+        let (mut len, mut bytes) = (self.len + numbers.len(), r.take(size_of_val(numbers))?.len());
         while !r.is_empty() && len < spec.0 {
             bytes += take_encoded(&mut r)?.len();
             len += 1;
@@ -146,7 +148,8 @@ impl Group for List {
         let mut items = Items::new(&spec.1, &lengths, groups.iter().map(|g| g.state.len()).sum())?;
         for group in groups.iter() {
             let mut r = Reader(&group.state);
-            (0..group.len).try_for_each(|_| items.take(&mut r))?;
+            let numbers = items.builder.take_numbers(&mut r, group.len)?;
+            (numbers..group.len).try_for_each(|_| items.take(&mut r))?;
         }
         lists(&Type::array(spec.1.clone()), lengths, items.builder.finish()?)
     }
@@ -163,15 +166,9 @@ pub(super) fn keys(column: &ArrayRef) -> Result<arrow::row::Rows> {
 struct Distinct(Entries);
 
 impl Distinct {
-    /// The hash of a key that is to be added.
-    fn lacks(&self, spec: &Spec, key: &[u8]) -> Option<u64> {
-        if self.0.len() >= spec.0 {
-            return None;
-        }
-        match self.0.find(key) {
-            Place::At(_) => None,
-            Place::Free(hash) => Some(hash),
-        }
+    /// Whether a key is to be added.
+    fn lacks(&self, spec: &Spec, key: &[u8], hash: u64) -> bool {
+        self.0.len() < spec.0 && self.0.find(key, hash).is_none()
     }
 }
 
@@ -184,14 +181,19 @@ fn take_entry<'a>(r: &mut Reader<'a>) -> Result<(&'a [u8], &'a [u8])> {
 }
 
 impl Group for Distinct {
-    type Columns = (ArrayRef, arrow::row::Rows, Scratch);
+    type Columns = (ArrayRef, RowKeys, Scratch);
     type Spec = Spec;
     fn columns(_: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
-        Ok((args[0].clone(), keys(&args[0])?, Scratch::default()))
+        Ok((args[0].clone(), RowKeys::of(&args[0])?, Scratch::default()))
     }
-    fn add(&mut self, spec: &Spec, (column, rows, scratch): &Self::Columns, row: usize) -> Result<isize> {
-        let key = rows.row(row).data();
-        let Some(hash) = self.lacks(spec, key) else { return Ok(0) };
+    fn touch(&self, (_, keys, _): &Self::Columns, row: usize) -> u64 {
+        self.0.touch(keys.hashes[row])
+    }
+    fn add(&mut self, spec: &Spec, (column, keys, scratch): &Self::Columns, row: usize) -> Result<isize> {
+        let (key, hash) = (keys.key(row), keys.hashes[row]);
+        if !self.lacks(spec, key, hash) {
+            return Ok(0);
+        }
         let mut entry = scratch.borrow_mut();
         entry.clear();
         put_bytes(&mut entry, key);
@@ -212,7 +214,8 @@ impl Group for Distinct {
         let (mut r, mut grown) = (Reader(state), 0);
         while !r.is_empty() {
             let (key, entry) = take_entry(&mut r)?;
-            if let Some(hash) = self.lacks(spec, key) {
+            let hash = hash_of(key);
+            if self.lacks(spec, key, hash) {
                 grown += self.0.insert(hash, entry)?;
             }
         }

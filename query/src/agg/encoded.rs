@@ -8,7 +8,7 @@ use crate::expr::meter;
 use crate::expr::metered::array_of;
 use crate::func::array::{lists, offsets_of};
 use crate::func::num::{bits, of_bits};
-use crate::state::{Reader, kind, put_bytes, put_u64, put_value, take_value};
+use crate::state::{Reader, kind, leading_numbers, put_bytes, put_u64, put_value, take_value};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewBuilder};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -107,6 +107,13 @@ enum Held<'a> {
     Values(Vec<Value>),
 }
 
+/// Whether a type that has `spare` bits fewer holds a number of this kind.
+#[inline]
+fn fits(n: u64, of: u8, spare: usize) -> bool {
+    let cut = n << spare;
+    n == if of == kind::INT { (cut as i64 >> spare) as u64 } else { cut >> spare }
+}
+
 /// An empty list with room for so many, or the meter's error.
 pub fn room_for<T>(n: usize) -> Result<Vec<T>> {
     meter::ahead(n.saturating_mul(size_of::<T>()))?;
@@ -150,9 +157,7 @@ impl<'a> Builder<'a> {
         match &mut self.held {
             Held::Numbers { of, spare, bits } if found == *of => {
                 let n = rest.u64()?;
-                let cut = n << *spare;
-                let within = if found == kind::INT { (cut as i64 >> *spare) as u64 } else { cut >> *spare };
-                if within != n {
+                if !fits(n, found, *spare) {
                     return self.take_other(state);
                 }
                 push(bits, n)?;
@@ -176,6 +181,18 @@ impl<'a> Builder<'a> {
         }
         state.0 = rest.0;
         Ok(())
+    }
+
+    /// Takes up to `most` next values at once, as far as they are numbers of the type, and there is room for them; how many.
+    pub fn take_numbers(&mut self, state: &mut Reader<'_>, most: usize) -> Result<usize> {
+        let Held::Numbers { of, spare, bits } = &mut self.held else { return Ok(0) };
+        let numbers = leading_numbers(state, most.min(bits.capacity() - bits.len()));
+        let values = || numbers.iter().map(|[_, bytes @ ..]| u64::from_le_bytes(*bytes));
+        if state.0.first() != Some(of) || !values().all(|n| fits(n, *of, *spare)) {
+            return Ok(0);
+        }
+        bits.extend(values());
+        state.take(size_of_val(numbers)).map(|_| numbers.len())
     }
 
     /// A value that no column of the type gives: it is made one of the type, or refused.

@@ -5,6 +5,8 @@
 use super::encoded::{append, room_for};
 use super::groups::{Seeded, before_growth};
 use crate::state::Reader;
+use arrow::array::ArrayRef;
+use arrow::row::Rows;
 use hashbrown::HashTable;
 use olly_types::Result;
 use std::hash::BuildHasher;
@@ -19,12 +21,25 @@ pub struct Entries {
 /// Bytes that an entry takes in `starts`, with its share of the free places.
 const START_BYTES: usize = 20;
 
-/// What is found of a key.
-pub enum Place {
-    /// Where its entry begins.
-    At(usize),
-    /// It has none; this is its hash.
-    Free(u64),
+pub fn hash_of(key: &[u8]) -> u64 {
+    Seeded.hash_one(key)
+}
+
+/// The keys of the rows of a column, in Arrow's row format, and their hashes.
+pub struct RowKeys {
+    keys: Rows,
+    pub hashes: Vec<u64>,
+}
+
+impl RowKeys {
+    pub fn of(column: &ArrayRef) -> Result<RowKeys> {
+        let keys = super::collect::keys(column)?;
+        Ok(RowKeys { hashes: keys.iter().map(|key| hash_of(key.data())).collect(), keys })
+    }
+    #[inline]
+    pub fn key(&self, row: usize) -> &[u8] {
+        self.keys.row(row).data()
+    }
 }
 
 impl Entries {
@@ -54,12 +69,20 @@ impl Entries {
         let end = start + size_of::<u64>() + self.key(start).len();
         self.bytes.get_mut(end..).unwrap_or_default()
     }
-    pub fn find(&self, key: &[u8]) -> Place {
-        let hash = Seeded.hash_one(key);
-        let found = self.starts.find(hash, |(own, start)| *own == hash && self.key(*start) == key);
-        found.map_or(Place::Free(hash), |(_, start)| Place::At(*start))
+    /// See [`super::groups::Group::touch`].
+    #[inline]
+    pub fn touch(&self, hash: u64) -> u64 {
+        let first = |(_, start): &(u64, usize)| self.bytes.get(*start);
+        let met = self.starts.find(hash, |(own, _)| *own == hash).and_then(first);
+        met.or(self.bytes.last()).map_or(0, |byte| u64::from(*byte))
     }
-    /// Adds the entry of a key whose place is free; by how many bytes the heap use grew.
+    /// Where a key's entry begins. `hash`: its [`hash_of`].
+    #[inline]
+    pub fn find(&self, key: &[u8], hash: u64) -> Option<usize> {
+        let found = self.starts.find(hash, |(own, start)| *own == hash && self.key(*start) == key);
+        found.map(|(_, start)| *start)
+    }
+    /// Adds the entry of a key that has none; by how many bytes the heap use grew.
     pub fn insert(&mut self, hash: u64, entry: &[u8]) -> Result<isize> {
         let (before, start) = (self.heap(), self.bytes.len());
         before_growth(self.starts.len(), self.starts.capacity(), START_BYTES)?;

@@ -104,6 +104,9 @@ impl Hasher for BytesHasher {
     fn write_usize(&mut self, length: usize) {
         self.0 ^= length as u64;
     }
+    fn write_u32(&mut self, number: u32) {
+        self.write_u64(number.into());
+    }
     fn write_u64(&mut self, number: u64) {
         // By the fractional digits of pi, both halves of the product.
         let product = u128::from(self.0 ^ number) * 0x243f_6a88_85a3_08d3;

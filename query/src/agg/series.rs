@@ -305,16 +305,24 @@ fn limit(parameters: &[Value]) -> Result<usize> {
 
 /// Values by the bytes that order them; at most twice as many as are asked for.
 #[derive(Default)]
-struct Smallest(Vec<(Box<[u8]>, Value)>);
+struct Smallest {
+    values: Vec<(Box<[u8]>, Value)>,
+    /// Whether those that are asked for were once the first ones, in order: they still stand there.
+    is_cut: bool,
+}
 
 impl Smallest {
-    fn offer(&mut self, most: usize, key: &[u8], value: Value) -> Result<isize> {
+    fn offer(&mut self, most: usize, key: &[u8], value: impl FnOnce() -> Result<Value>) -> Result<isize> {
+        if self.is_cut && self.values.get(most - 1).is_some_and(|(greatest, _)| **greatest <= *key) {
+            return Ok(0);
+        }
         let size = |(k, v): &(Box<[u8]>, Value)| (k.len() + value_heap(v)) as isize;
-        let entry = (key.into(), value);
-        let mut grown = size(&entry) + push(&mut self.0, entry)?;
-        if self.0.len() >= most.saturating_mul(2) {
-            self.0.sort_by(|a, b| a.0.cmp(&b.0));
-            grown -= self.0.drain(most..).map(|e| size(&e)).sum::<isize>();
+        let entry = (key.into(), value()?);
+        let mut grown = size(&entry) + push(&mut self.values, entry)?;
+        if self.values.len() >= most.saturating_mul(2) {
+            self.values.sort_by(|a, b| a.0.cmp(&b.0));
+            grown -= self.values.drain(most..).map(|e| size(&e)).sum::<isize>();
+            self.is_cut = most > 0;
         }
         Ok(grown)
     }
@@ -342,15 +350,10 @@ impl Group for Smallest {
         Ok((args[0].clone(), rows))
     }
     fn add(&mut self, spec: &Self::Spec, (column, rows): &Self::Columns, row: usize) -> Result<isize> {
-        let key = rows.row(row);
-        if self.0.len() == spec.0 && self.0.iter().all(|(k, _)| **k <= *key.data()) && spec.0 <= 16 {
-            return Ok(0);
-        }
-        let value = value_at(column, row, &spec.1)?;
-        self.offer(spec.0, key.data(), value)
+        self.offer(spec.0, rows.row(row).data(), || value_at(column, row, &spec.1))
     }
     fn save(&self, _: &Self::Spec, out: &mut Vec<u8>) -> Result<()> {
-        for (key, value) in &self.0 {
+        for (key, value) in &self.values {
             put_bytes(out, key);
             put_value(out, value);
         }
@@ -362,7 +365,7 @@ impl Group for Smallest {
         while !r.is_empty() {
             let key = r.bytes()?;
             let value = take_value(&mut r)?;
-            grown += self.offer(spec.0, key, value)?;
+            grown += self.offer(spec.0, key, || Ok(value))?;
         }
         Ok(grown)
     }
@@ -370,8 +373,8 @@ impl Group for Smallest {
         let lists: Vec<Value> = groups
             .iter_mut()
             .map(|g| {
-                g.0.sort_by(|a, b| a.0.cmp(&b.0));
-                Value::Array(g.0.iter().take(spec.0).map(|(_, v)| v.clone()).collect())
+                g.values.sort_by(|a, b| a.0.cmp(&b.0));
+                Value::Array(g.values.iter().take(spec.0).map(|(_, v)| v.clone()).collect())
             })
             .collect();
         array_of(&lists, &Type::array(spec.1.clone()))

@@ -1,7 +1,7 @@
 //! Quantiles of sketches, whose first parameter says how exact they are: quantileDD and quantileGK.
 
 use super::gk_sketch::Gk;
-use super::groups::{Group, Grouped, before_growth};
+use super::groups::{Group, Grouped, Seeded, before_growth, sorted};
 use super::quantile::{listed_as, result_type};
 use super::sampled::{Spec, is_taken};
 use super::whole::{Number, Word};
@@ -11,7 +11,7 @@ use crate::func::num::{illegal, natives};
 use crate::state::Reader;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 macro_rules! sketch {
     ($name:literal, $many:literal, $median:literal, $accuracy:literal, $doc:literal, $type_name:ident, $read:expr, $infer:expr, $create:expr) => {
@@ -136,8 +136,25 @@ fn gk_type(name: &str, ty: &Type) -> Result<Type> {
 #[derive(Default)]
 struct Dd {
     zeros: u64,
-    above: BTreeMap<i64, u64>,
-    below: BTreeMap<i64, u64>,
+    above: Counts,
+    below: Counts,
+}
+
+/// Of the bins of one sign.
+type Counts = HashMap<i64, u64, Seeded>;
+
+/// By how many bytes the heap use grew.
+#[inline]
+fn count(bins: &mut Counts, bin: i64, times: u64) -> Result<isize> {
+    const ENTRY: usize = 20;
+    if let Some(own) = bins.get_mut(&bin) {
+        *own = own.wrapping_add(times);
+        return Ok(0);
+    }
+    let before = bins.capacity();
+    before_growth(bins.len(), before, ENTRY)?;
+    bins.insert(bin, times);
+    Ok(((bins.capacity() - before) * ENTRY) as isize)
 }
 
 /// Bins of a relative accuracy.
@@ -170,40 +187,43 @@ impl Bins {
     }
 }
 
+/// Bins with their counts, ascending.
+type Ascending<'a> = [(&'a i64, &'a u64)];
+
 /// The first bin up to which enough values were met.
-fn bin_at(bins: &BTreeMap<i64, u64>, enough: impl Fn(f64) -> bool) -> Option<i64> {
+fn bin_at(bins: &Ascending<'_>, enough: impl Fn(f64) -> bool) -> Option<i64> {
     let mut met = 0.0;
-    let reached = |(_, count): &(&i64, &u64)| {
+    let reached = |(_, count): &&(&i64, &u64)| {
         met += **count as f64;
         enough(met)
     };
-    bins.iter().find(reached).or(bins.last_key_value()).map(|(bin, _)| *bin)
+    bins.iter().find(reached).or(bins.last()).map(|(bin, _)| **bin)
 }
 
 impl Dd {
-    fn at(&self, bins: &Bins, level: f64) -> f64 {
-        let sum = |bins: &BTreeMap<i64, u64>| bins.values().map(|n| *n as f64).sum::<f64>();
-        let (below, zeros) = (sum(&self.below), self.zeros as f64);
-        let rank = level * (below + zeros + sum(&self.above) - 1.0);
+    fn at(&self, bins: &Bins, [negative, positive]: [&Ascending<'_>; 2], level: f64) -> f64 {
+        let sum = |bins: &Ascending<'_>| bins.iter().map(|(_, n)| **n as f64).sum::<f64>();
+        let (below, zeros) = (sum(negative), self.zeros as f64);
+        let rank = level * (below + zeros + sum(positive) - 1.0);
         let value = if rank < below {
-            bin_at(&self.below, |met| met >= below - rank).map(|bin| -bins.value(bin))
+            bin_at(negative, |met| met >= below - rank).map(|bin| -bins.value(bin))
         } else if rank < zeros + below {
             Some(0.0)
         } else {
-            bin_at(&self.above, |met| met > rank - zeros - below).map(|bin| bins.value(bin))
+            bin_at(positive, |met| met > rank - zeros - below).map(|bin| bins.value(bin))
         };
         value.unwrap_or(f64::NAN)
     }
 }
 
 impl Group for Dd {
-    type Columns = Vec<f64>;
+    type Columns = (Vec<f64>, Bins);
     type Spec = (f64, Spec);
-    fn columns(_: &Self::Spec, args: &[ArrayRef]) -> Result<Vec<f64>> {
-        natives(&args[0])
+    fn columns((accuracy, _): &Self::Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
+        Ok((natives(&args[0])?, Bins::new(*accuracy)))
     }
-    fn add(&mut self, (accuracy, _): &Self::Spec, values: &Vec<f64>, row: usize) -> Result<isize> {
-        let (value, bins) = (values[row], Bins::new(*accuracy));
+    fn add(&mut self, _: &Self::Spec, (values, bins): &Self::Columns, row: usize) -> Result<isize> {
+        let value = values[row];
         if value.is_nan() {
             return Ok(0);
         }
@@ -212,34 +232,36 @@ impl Group for Dd {
             return Ok(0);
         }
         let side = if value > 0.0 { &mut self.above } else { &mut self.below };
-        let before = side.len();
-        *side.entry(bins.of(value.abs())?).or_default() += 1;
-        Ok((side.len() - before) as isize * 24)
+        count(side, bins.of(value.abs())?, 1)
     }
     fn save(&self, _: &Self::Spec, out: &mut Vec<u8>) -> Result<()> {
         self.zeros.put(out);
         for side in [&self.above, &self.below] {
             (side.len() as u64).put(out);
-            side.iter().for_each(|(bin, count)| (*bin, *count).put(out));
+            sorted(side).into_iter().for_each(|(bin, count)| (*bin, *count).put(out));
         }
         Ok(())
     }
     fn merge(&mut self, _: &Self::Spec, state: &[u8]) -> Result<isize> {
         let mut r = Reader(state);
         self.zeros = self.zeros.wrapping_add(r.u64()?);
-        let before = self.above.len() + self.below.len();
+        let mut grown = 0;
         for side in [&mut self.above, &mut self.below] {
             for _ in 0..r.count(16)? {
-                let (bin, count) = <(i64, u64)>::take(&mut r)?;
-                let own = side.entry(bin).or_default();
-                *own = own.wrapping_add(count);
+                let (bin, times) = <(i64, u64)>::take(&mut r)?;
+                grown += count(side, bin, times)?;
             }
         }
-        Ok((self.above.len() + self.below.len() - before) as isize * 24)
+        Ok(grown)
     }
     fn finish((accuracy, spec): &Self::Spec, groups: &mut [Self]) -> Result<ArrayRef> {
         let bins = Bins::new(*accuracy);
-        spec.listed(groups.iter().flat_map(|g| spec.levels.iter().map(|level| g.at(&bins, *level))).collect())
+        let mut out = Vec::with_capacity(groups.len() * spec.levels.len());
+        for group in groups.iter() {
+            let (negative, positive) = (sorted(&group.below), sorted(&group.above));
+            out.extend(spec.levels.iter().map(|level| group.at(&bins, [&negative, &positive], *level)));
+        }
+        spec.listed(out)
     }
 }
 

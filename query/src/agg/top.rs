@@ -6,9 +6,8 @@
 //!
 //! Invariant: a value without an entry was met `floor` times at most, and one with an entry from `seen` to `floor + excess` times.
 
-use super::collect::keys;
 use super::encoded::{Scratch, put_row, room_for};
-use super::entries::{Entries, Place};
+use super::entries::{Entries, RowKeys, hash_of};
 use super::groups::{Group, Grouped};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
 use crate::expr::metered::{array_of, ask};
@@ -200,17 +199,14 @@ struct Counts {
 }
 
 impl Counts {
-    /// Adds to both counts of a key; its hash where it has no entry yet.
-    fn raise(&mut self, key: &[u8], by: [u64; 2]) -> Option<u64> {
-        match self.entries.find(key) {
-            Place::At(start) => {
-                for (count, by) in self.entries.behind_key(start).as_chunks_mut::<8>().0.iter_mut().zip(by) {
-                    *count = u64::from_le_bytes(*count).wrapping_add(by).to_le_bytes();
-                }
-                None
-            }
-            Place::Free(hash) => Some(hash),
+    /// Adds to both counts of a key, if it has an entry.
+    #[inline]
+    fn raise(&mut self, key: &[u8], hash: u64, by: [u64; 2]) -> bool {
+        let Some(start) = self.entries.find(key, hash) else { return false };
+        for (count, by) in self.entries.behind_key(start).as_chunks_mut::<8>().0.iter_mut().zip(by) {
+            *count = u64::from_le_bytes(*count).wrapping_add(by).to_le_bytes();
         }
+        true
     }
 
     /// By how many bytes the heap use grew.
@@ -227,7 +223,8 @@ impl Counts {
         let mut r = Reader(entries);
         while !r.is_empty() {
             let entry = Entry::take(&mut r, layout)?;
-            if let Some(hash) = self.raise(entry.key, [entry.excess, entry.seen]) {
+            let hash = hash_of(entry.key);
+            if !self.raise(entry.key, hash, [entry.excess, entry.seen]) {
                 bytes.clear();
                 Entry { order: entry.order.saturating_add(base), ..entry }.put(&mut bytes, Layout::Estimated);
                 grown += self.insert(spec, hash, &bytes)?;
@@ -297,15 +294,20 @@ impl Counts {
 }
 
 impl Group for Counts {
-    type Columns = (ArrayRef, arrow::row::Rows, Option<Vec<u64>>, Scratch);
+    type Columns = (ArrayRef, RowKeys, Option<Vec<u64>>, Scratch);
     type Spec = Spec;
     fn columns(_: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
-        Ok((args[0].clone(), keys(&args[0])?, args.get(1).map(natives::<u64>).transpose()?, Scratch::default()))
+        Ok((args[0].clone(), RowKeys::of(&args[0])?, args.get(1).map(natives::<u64>).transpose()?, Scratch::default()))
     }
-    fn add(&mut self, spec: &Spec, (column, rows, weights, scratch): &Self::Columns, row: usize) -> Result<isize> {
-        let key = rows.row(row).data();
+    fn touch(&self, (_, keys, ..): &Self::Columns, row: usize) -> u64 {
+        self.entries.touch(keys.hashes[row])
+    }
+    fn add(&mut self, spec: &Spec, (column, keys, weights, scratch): &Self::Columns, row: usize) -> Result<isize> {
+        let (key, hash) = (keys.key(row), keys.hashes[row]);
         let count = weights.as_ref().map_or(1, |w| w[row]);
-        let Some(hash) = self.raise(key, [count; 2]) else { return Ok(0) };
+        if self.raise(key, hash, [count; 2]) {
+            return Ok(0);
+        }
         let mut entry = scratch.borrow_mut();
         entry.clear();
         let order = self.entries.len() as u64;

@@ -87,9 +87,8 @@ pub(super) fn result_type(function: &Function, args: &[Expr]) -> Result<Type> {
     let mut ty = (function.infer)(&seen)?;
     if wrap_null && !matches!(ty, Type::Nullable(_)) {
         // What cannot be NULL is made of the default where the argument is.
-        let whole =
-            matches!(ty, Type::Array(_) | Type::Map(..) | Type::LowCardinality(_)) && function.family != Family::Json;
-        if !ty.can_be_nullable() && !whole {
+        let whole = !ty.can_be_nullable();
+        if whole && function.family == Family::Json {
             let text = format!("Nested type {ty} cannot be inside Nullable type (function {})", function.name);
             return Err(Error::new(Code::IllegalTypeOfArgument, text));
         }
@@ -239,6 +238,15 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
                 *arg = call_named("toFloat64", vec![arg.clone()], context)?;
             }
         }
+        "toDecimal32" | "toDecimal64" | "toDecimal128" | "toDecimal256" if args.len() == 2 && ends_nullable(&args) => {
+            // So a text that is no number gives NULL too.
+            args = vec![call_named("toNullable", vec![args[0].clone()], context)?, not_nullable(&args[1])];
+        }
+        "toTime64" | "LpNorm" | "LpDistance" | "LpNormalize" if args.len() > 1 && ends_nullable(&args) => {
+            let mut plain = args.clone();
+            plain.last_mut().into_iter().for_each(|last| *last = not_nullable(last));
+            return as_call_of(call(function, plain, context)?, &args, context);
+        }
         "arrayResize" => {
             for size in args.iter_mut().skip(1).take(1).filter(|size| size.ty.decimal_digits().is_some()) {
                 *size = call_named("toInt64", vec![size.clone()], context)?;
@@ -331,6 +339,16 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
 fn plain_inside(e: Expr, context: &EvalContext) -> Result<Expr> {
     let plain = e.ty.without_inner_dictionaries();
     if plain == *e.ty.without_low_cardinality() { Ok(e) } else { coerce(e, &plain, context) }
+}
+
+/// Whether the last argument is a constant that might have been NULL, as a scalar subquery is.
+fn ends_nullable(args: &[Expr]) -> bool {
+    args.last().is_some_and(|e| e.ty.is_nullable() && e.as_literal().is_some_and(|value| *value != Value::Null))
+}
+
+/// Such a constant in its type without NULL.
+fn not_nullable(constant: &Expr) -> Expr {
+    Expr { ty: constant.ty.base().clone(), ..constant.clone() }
 }
 
 fn seeks_enum_in_texts(args: &[Expr]) -> bool {

@@ -32,7 +32,7 @@ fn keeps_simple(function: &Function, args: &[Expr], alike: bool) -> bool {
         ("least" | "greatest", _) => alike && args.len() != 2,
         ("avg2" | "clamp" | "firstNonDefault" | "ifNotFinite" | "midpoint", _) => alike,
         ("concat", [a, _, ..]) => alike && matches!(a.ty.unnamed(), Type::Array(_)),
-        (_, [a]) if function.family == Family::Url => !matches!(a.ty.unnamed(), Type::LowCardinality(_)),
+        (_, [_]) if function.family == Family::Url => true,
         (name, _) => OF_FIRST_SIMPLE.contains(&name),
     }
 }
@@ -72,6 +72,8 @@ fn keeps_first(function: &Function, first: &Expr, args: &[Expr]) -> bool {
     let plain = first.ty.without_simple();
     let alike = args.iter().all(|a| a.ty.without_simple().unnamed() == plain.unnamed());
     match function.name {
+        // The dictionary of the result is made anew.
+        name if matches!(plain, Type::LowCardinality(_)) => name == "defaultValueOfArgumentType",
         "least" | "greatest" if !plain.base().is_number() => true,
         "arrayConcat" => alike,
         "reverse" => !matches!(plain.unnamed(), Type::Tuple(_)),

@@ -151,7 +151,11 @@ impl Binder<'_> {
             }
             _ => None,
         };
-        let names: Option<Vec<String>> = f.args.iter().map(name).collect();
+        let each = |e: &ast::Expr| match s.matched.iter().find(|(matcher, _)| std::ptr::eq(*matcher, e)) {
+            Some((_, columns)) => columns.iter().cloned().map(Some).collect(),
+            None => vec![name(e)],
+        };
+        let names: Option<Vec<String>> = f.args.iter().flat_map(each).collect();
         let Some(names) = names.filter(|n| n.len() == args.len() && n.iter().all(|n| is_plain_ident(n))) else {
             return Ok(None);
         };

@@ -7,7 +7,7 @@
 use super::QueryEnv;
 use super::gather::Keys;
 use super::guard::TARGET;
-use super::limit_by::Groups;
+use super::key_numbers::Groups;
 use super::node::only;
 use super::rows::RowOperator;
 use arrow::array::{BooleanArray, RecordBatch};
@@ -55,7 +55,7 @@ impl RowOperator for Contenders {
             return Err(DataFusionError::Internal("a sort without its keys".into()));
         };
         let mut leaders = Some(Leaders {
-            groups: Groups::new(Keys::new(&schema, by.to_vec())?, env),
+            groups: Groups::new(&schema, by.to_vec(), env)?,
             order: Keys::ordered(&schema, order.to_vec(), &self.order)?,
             first: Vec::new(),
             most: self.most,

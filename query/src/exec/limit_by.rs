@@ -1,7 +1,8 @@
 //! LIMIT n BY keys: of the rows of each key, in the order in which they come, the first few, or the last.
 
 use super::QueryEnv;
-use super::gather::{Gathered, Keys};
+use super::gather::Gathered;
+use super::key_numbers::Groups;
 use super::node::only;
 use super::rows::RowOperator;
 use crate::plan::cut::Cut;
@@ -11,8 +12,6 @@ use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use futures::{StreamExt, TryStreamExt};
-use hashbrown::HashMap;
-use olly_types::budget::Reservation;
 use std::sync::Arc;
 
 #[derive(Debug)]
@@ -33,7 +32,7 @@ impl RowOperator for LimitBy {
     ) -> DfResult<SendableRecordBatchStream> {
         let input = only(inputs, "LIMIT BY")?;
         let schema = input.schema();
-        let mut groups = Groups::new(Keys::new(&schema, keys.first().cloned().unwrap_or_default())?, env);
+        let mut groups = Groups::new(&schema, keys.first().cloned().unwrap_or_default(), env)?;
         let (cut, env) = (self.0, Arc::clone(env));
         if let Some((skip, fetch)) = cut.ahead() {
             let end = fetch.map_or(usize::MAX, |n| skip.saturating_add(n));
@@ -97,50 +96,5 @@ impl Counted {
             }
             Ok(arrow::compute::filter_record_batch(&batch, &keep.finish())?)
         })
-    }
-}
-
-/// Numbers for keys, from 0 on in the order in which they come.
-pub(super) struct Groups {
-    keys: Keys,
-    seen: HashMap<Box<[u8]>, usize>,
-    held: Reservation,
-}
-
-impl Groups {
-    pub(super) fn new(keys: Keys, env: &QueryEnv) -> Groups {
-        Groups { keys, seen: HashMap::new(), held: env.memory.empty() }
-    }
-    pub(super) fn count(&self) -> usize {
-        self.seen.len()
-    }
-    /// Of the keys, and of what [`Groups::hold`] was told.
-    pub(super) fn bytes(&self) -> u64 {
-        self.held.bytes()
-    }
-    pub(super) fn of(&mut self, batch: &RecordBatch) -> DfResult<Vec<usize>> {
-        let rows = self.keys.of(batch)?;
-        let (mut out, mut more) = (Vec::with_capacity(batch.num_rows()), 0);
-        for row in &rows {
-            out.push(match self.seen.get(row.data()) {
-                Some(group) => *group,
-                None => {
-                    more += row.data().len() as u64 + 64;
-                    let group = self.seen.len();
-                    self.seen.insert(row.data().into(), group);
-                    group
-                }
-            });
-        }
-        self.hold(more)?;
-        Ok(out)
-    }
-    /// The same without new groups: None for the rows that have none.
-    pub(super) fn known(&mut self, batch: &RecordBatch) -> DfResult<Vec<Option<usize>>> {
-        Ok(self.keys.of(batch)?.iter().map(|row| self.seen.get(row.data()).copied()).collect())
-    }
-    /// Bytes that somebody keeps for the groups.
-    pub(super) fn hold(&mut self, more: u64) -> DfResult<()> {
-        self.held.grow(more).map_err(|e| to_df(e.into()))
     }
 }

@@ -36,6 +36,7 @@ mod join_sought;
 mod join_table;
 mod keep_sorts;
 mod kept_side;
+mod key_numbers;
 pub mod known;
 mod left_out;
 pub mod limit;

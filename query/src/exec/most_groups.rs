@@ -3,8 +3,7 @@
 //! GROUPING SETS, those of each set.
 
 use super::QueryEnv;
-use super::gather::Keys;
-use super::limit_by::Groups;
+use super::key_numbers::Groups;
 use super::node::only;
 use super::rows::RowOperator;
 use crate::agg::first_groups::Gate;
@@ -73,7 +72,7 @@ impl RowOperator for CountGroups {
     ) -> DfResult<SendableRecordBatchStream> {
         let input = only(inputs, "MostGroupsExec")?;
         let schema = input.schema();
-        let groups = Groups::new(Keys::new(&schema, keys.first().cloned().unwrap_or_default())?, env);
+        let groups = Groups::new(&schema, keys.first().cloned().unwrap_or_default(), env)?;
         let counted = Counted { limit: self.limit, groups, gate: Gate::new(self.limit.rows, self.limit.block) };
         let passed = futures::stream::unfold((input, counted), |(mut input, mut counted)| async move {
             if counted.gate.is_shut() && counted.limit.overflow == Overflow::Break {

@@ -1,16 +1,15 @@
 //! INTERSECT and EXCEPT: rows of the left query, in their order, by whether the right one has them.
 
 use super::QueryEnv;
-use super::gather::Keys;
+use super::key_numbers::Groups;
 use super::rows::RowOperator;
 use crate::plan::udf::to_df;
-use arrow::array::{BooleanBuilder, RecordBatch};
+use arrow::array::{BooleanArray, RecordBatch};
+use arrow::datatypes::Schema;
 use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use futures::{StreamExt, TryStreamExt};
-use hashbrown::HashMap;
-use olly_types::budget::Reservation;
 use std::sync::Arc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,18 +34,25 @@ impl RowOperator for SetOperation {
             return Err(DataFusionError::Internal(format!("{} takes two inputs", self.name())));
         };
         let schema = left.schema();
-        let left_keys = Keys::new(&schema, left_keys.clone())?;
-        let right_keys = Keys::new(&right.schema(), right_keys.clone())?;
-        let (what, env) = (*self, Arc::clone(env));
+        let keys_of_both = Schema::new(
+            (left_keys.iter().map(|place| schema.field(*place)).zip(right_keys))
+                .map(|(own, place)| {
+                    own.clone().with_nullable(own.is_nullable() || right.schema().field(*place).is_nullable())
+                })
+                .collect::<Vec<_>>(),
+        );
+        let groups = Groups::new(&keys_of_both, (0..left_keys.len()).collect(), env)?;
+        let (what, env, left_keys, right_keys) = (*self, Arc::clone(env), left_keys.clone(), right_keys.clone());
         let rows = futures::stream::once(async move {
-            let mut others = Others { counts: HashMap::new(), held: env.memory.empty() };
+            let mut others = Others { groups, counts: Vec::new() };
             while let Some(batch) = right.next().await {
                 env.cancel.check().map_err(to_df)?;
-                others.add(&right_keys, &batch?)?;
+                others.add(&batch?.project(&right_keys)?)?;
             }
             Ok::<_, DataFusionError>(left.map(move |batch| {
                 env.cancel.check().map_err(to_df)?;
-                others.left(what, &left_keys, &batch?)
+                let batch = batch?;
+                Ok(arrow::compute::filter_record_batch(&batch, &others.staying(what, &batch.project(&left_keys)?)?)?)
             }))
         });
         Ok(Box::pin(RecordBatchStreamAdapter::new(schema, rows.try_flatten())))
@@ -55,54 +61,37 @@ impl RowOperator for SetOperation {
 
 /// Rows of the right query, and how many of each are to meet one on the left.
 struct Others {
-    counts: HashMap<Box<[u8]>, u64>,
-    held: Reservation,
+    groups: Groups,
+    counts: Vec<u64>,
 }
 
 impl Others {
-    fn add(&mut self, keys: &Keys, batch: &RecordBatch) -> DfResult<()> {
-        let mut more = 0;
-        for row in &keys.of(batch)? {
-            match self.counts.get_mut(row.data()) {
-                Some(count) => *count += 1,
-                None => more += self.insert(row.data(), 1),
-            }
-        }
-        self.held.grow(more).map_err(|e| to_df(e.into()))
+    fn add(&mut self, keys: &RecordBatch) -> DfResult<()> {
+        let groups = self.groups.of(keys)?;
+        self.counts.resize(self.groups.count(), 0);
+        groups.into_iter().for_each(|group| self.counts[group] += 1);
+        Ok(())
     }
 
-    /// The bytes that it takes.
-    fn insert(&mut self, row: &[u8], count: u64) -> u64 {
-        self.counts.insert(row.into(), count);
-        row.len() as u64 + 64
-    }
-
-    /// The rows of a batch on the left that stay.
-    fn left(&mut self, what: SetOperation, keys: &Keys, batch: &RecordBatch) -> DfResult<RecordBatch> {
-        let mut keep = BooleanBuilder::with_capacity(batch.num_rows());
-        let mut more = 0;
-        for row in &keys.of(batch)? {
-            let stays = match self.counts.get_mut(row.data()) {
-                Some(count) => {
-                    let met = *count > 0;
-                    match (what.intersect, what.distinct) {
-                        (true, true) => *count = 0,
-                        (_, false) => *count = count.saturating_sub(1),
-                        // It has gone out already, or never will.
-                        (false, true) => {}
-                    }
-                    if what.distinct { what.intersect && met } else { what.intersect == met }
-                }
-                None => {
-                    if !what.intersect && what.distinct {
-                        more += self.insert(row.data(), 1);
-                    }
-                    !what.intersect
-                }
+    /// Which rows of a batch on the left stay.
+    fn staying(&mut self, what: SetOperation, keys: &RecordBatch) -> DfResult<BooleanArray> {
+        if what.distinct && !what.intersect {
+            // A row that has gone out is one more of the others.
+            let mut next = self.groups.count();
+            let is_new = |group: usize| {
+                let is_new = group == next;
+                next += usize::from(is_new);
+                is_new
             };
-            keep.append_value(stays);
+            return Ok(self.groups.of(keys)?.into_iter().map(is_new).collect::<Vec<_>>().into());
         }
-        self.held.grow(more).map_err(|e| to_df(e.into()))?;
-        Ok(arrow::compute::filter_record_batch(batch, &keep.finish())?)
+        let stays = |group: Option<usize>| match group.map(|group| &mut self.counts[group]) {
+            None | Some(0) => !what.intersect,
+            Some(count) => {
+                *count = if what.distinct { 0 } else { *count - 1 };
+                what.intersect
+            }
+        };
+        Ok(self.groups.known(keys)?.into_iter().map(stays).collect::<Vec<_>>().into())
     }
 }

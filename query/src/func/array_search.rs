@@ -10,6 +10,7 @@ use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, ListArray, MAX_INL
 use arrow::datatypes::UInt32Type;
 use olly_types::value::value_at;
 use olly_types::{Error, Result, Type, Value};
+use std::borrow::Cow;
 use std::cmp::Ordering;
 
 pub const FUNCTIONS: &[Function] = &[
@@ -198,8 +199,8 @@ fn find(call: &Call<'_>, f: impl FnOnce(std::vec::IntoIter<(u64, u64)>) -> Array
             same_of_kind((&own, &inner), (&sought, &wanted))
         })
     } else {
-        let equal = sameness((&items, &inner), (&needle, &wanted))?;
-        places(call, &list, |i, row| equal(i - before, needle_at(row)))
+        let equal = Sameness::of((&items, &inner), (&needle, &wanted))?;
+        places(call, &list, |i, row| equal.is(i - before, needle_at(row)))
     };
     Ok(f(found?.into_iter()))
 }
@@ -281,33 +282,48 @@ fn equal_as_numbers(a: &Type, b: &Type) -> bool {
 }
 
 /// Tells whether an item of one column equals one of another, as [`same`] does: numbers and texts without finding their order.
-pub(super) fn sameness<'a>(
-    (a, ta): (&'a ArrayRef, &'a Type),
-    (b, tb): (&'a ArrayRef, &'a Type),
-) -> Result<Box<dyn Fn(usize, usize) -> Result<bool> + 'a>> {
-    let is_whole = a.null_count() == 0 && b.null_count() == 0;
-    let [x, y] = [ta, tb].map(|ty| if let Type::Nullable(own) = ty { &**own } else { ty });
-    if is_whole && equal_as_numbers(x, y) {
-        let (a, b) = (natives::<u64>(a)?, natives::<u64>(b)?);
-        return Ok(Box::new(move |i, j| Ok(a[i] == b[j])));
-    }
-    // A float holds each integer of up to 32 bits.
-    if is_whole && *x == Type::Float64 && (y.is_float() || int_shape(y).is_some_and(|(_, bytes)| bytes < 8)) {
-        let (a, b) = (borrowed::<f64>(a)?, borrowed::<f64>(b)?);
-        return Ok(Box::new(move |i, j| Ok(a[i] == b[j])));
-    }
-    if let Some(coded) = a.as_dictionary_opt::<UInt32Type>()
-        && let (Some(a), Some(b)) = (coded.values().as_binary_view_opt(), b.as_binary_view_opt())
-        && (is_whole && a.null_count() == 0 && *x.base() == Type::String && *y == Type::String)
-    {
-        let keys = coded.keys().values();
-        return Ok(Box::new(move |i, j| Ok(are_same_texts(a, keys[i] as usize, b, j))));
-    }
-    match (a.as_binary_view_opt(), b.as_binary_view_opt()) {
-        (Some(a), Some(b)) if is_whole && *x == Type::String && x == y => {
-            Ok(Box::new(|i, j| Ok(are_same_texts(a, i, b, j))))
+/// No closure, so that the loops that ask it have these comparisons in them.
+pub(super) enum Sameness<'a> {
+    Integers(Cow<'a, [u64]>, Cow<'a, [u64]>),
+    Floats(Cow<'a, [f64]>, Cow<'a, [f64]>),
+    Texts(&'a BinaryViewArray, &'a BinaryViewArray),
+    /// The first are a dictionary, with these keys.
+    Coded(&'a [u32], &'a BinaryViewArray, &'a BinaryViewArray),
+    Others(Box<dyn Fn(usize, usize) -> Result<bool> + 'a>),
+}
+
+impl<'a> Sameness<'a> {
+    pub(super) fn of((a, ta): (&'a ArrayRef, &'a Type), (b, tb): (&'a ArrayRef, &'a Type)) -> Result<Sameness<'a>> {
+        let is_whole = a.null_count() == 0 && b.null_count() == 0;
+        let [x, y] = [ta, tb].map(|ty| if let Type::Nullable(own) = ty { &**own } else { ty });
+        if is_whole && equal_as_numbers(x, y) {
+            return Ok(Sameness::Integers(borrowed(a)?, borrowed(b)?));
         }
-        _ => Ok(same((a, ta), (b, tb))),
+        // A float holds each integer of up to 32 bits.
+        if is_whole && *x == Type::Float64 && (y.is_float() || int_shape(y).is_some_and(|(_, bytes)| bytes < 8)) {
+            return Ok(Sameness::Floats(borrowed(a)?, borrowed(b)?));
+        }
+        if let Some(coded) = a.as_dictionary_opt::<UInt32Type>()
+            && let (Some(a), Some(b)) = (coded.values().as_binary_view_opt(), b.as_binary_view_opt())
+            && (is_whole && a.null_count() == 0 && *x.base() == Type::String && *y == Type::String)
+        {
+            return Ok(Sameness::Coded(coded.keys().values(), a, b));
+        }
+        Ok(match (a.as_binary_view_opt(), b.as_binary_view_opt()) {
+            (Some(a), Some(b)) if is_whole && *x == Type::String && x == y => Sameness::Texts(a, b),
+            _ => Sameness::Others(same((a, ta), (b, tb))),
+        })
+    }
+
+    #[inline(always)]
+    pub(super) fn is(&self, i: usize, j: usize) -> Result<bool> {
+        Ok(match self {
+            Sameness::Integers(a, b) => a[i] == b[j],
+            Sameness::Floats(a, b) => a[i] == b[j],
+            Sameness::Texts(a, b) => are_same_texts(a, i, b, j),
+            Sameness::Coded(keys, a, b) => are_same_texts(a, keys[i] as usize, b, j),
+            Sameness::Others(same) => same(i, j)?,
+        })
     }
 }
 
@@ -421,7 +437,7 @@ pub(super) fn compared(call: &Call<'_>, name: &str) -> Result<[(ListArray, Type)
 
 fn subset(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
     let [(a, ta), (b, tb)] = compared(call, "hasAll")?;
-    let same = sameness((a.values(), &ta), (b.values(), &tb))?;
+    let same = Sameness::of((a.values(), &ta), (b.values(), &tb))?;
     let (mut out, mut comparisons) = (Vec::with_capacity(call.rows), meter::Comparisons::default());
     let (left, right) = (call.row_of(0), call.row_of(1));
     for row in 0..call.rows {
@@ -431,7 +447,7 @@ fn subset(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
             comparisons.add((e - s) as usize)?;
             found = false;
             for i in s..e {
-                if same(i as usize, j as usize)? {
+                if same.is(i as usize, j as usize)? {
                     found = true;
                     break;
                 }

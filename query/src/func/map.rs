@@ -187,7 +187,7 @@ fn find(call: &Call<'_>, maps: &Containers, key_type: &Type, whole: bool) -> Res
     };
     let ((keys, own), (needle, sought)) = (texts(keys, key_type)?, texts(needle, &call.types[1])?);
     let texts = keys.as_binary_view_opt().zip(needle.as_binary_view_opt());
-    let same = super::array_search::sameness((&keys, &own), (&needle, &sought))?;
+    let same = super::array_search::Sameness::of((&keys, &own), (&needle, &sought))?;
     let entries = |row: usize| {
         let own = maps.of_row(row);
         map.value_offsets()[own] as usize..map.value_offsets()[own + 1] as usize
@@ -211,7 +211,7 @@ fn find(call: &Call<'_>, maps: &Containers, key_type: &Type, whole: bool) -> Res
                 Some((keys, needle)) => {
                     !(whole && needle.is_null(at)) && keys.value(i) == super::array_search::text_at(needle, at)
                 }
-                None => same(i, at)?,
+                None => same.is(i, at)?,
             };
             if equal {
                 hit = Some(i as u32);

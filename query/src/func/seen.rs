@@ -32,6 +32,17 @@ impl Key<'_> {
             Key::Bytes(bytes) => hasher.hash_one(bytes),
         }
     }
+
+    /// One of [`SLOTS`]. Keys that are chosen to share it cost [`FEW`] comparisons at most, so numbers need no secret here.
+    #[inline(always)]
+    fn slot(self, hasher: &DefaultHashBuilder) -> u8 {
+        const GOLDEN: u64 = 0x9E37_79B9_7F4A_7C15;
+        let hash = match self {
+            Key::Bits(bits) => (((bits >> 64) as u64).wrapping_mul(GOLDEN) ^ bits as u64).wrapping_mul(GOLDEN),
+            other => other.hash(hasher),
+        };
+        (hash >> 56) as u8
+    }
 }
 
 /// The items of some arrays. Numbers and texts are compared as they stand: to write them in Arrow's row format took longer than all else.
@@ -87,8 +98,9 @@ const ENTRY: usize = size_of::<u32>() + 1;
 /// Items after which the query's end is looked at.
 const LOOK: u32 = 8192;
 
-/// Distinct items up to which they are compared with each: most arrays are short, and need no table.
-const FEW: usize = 8;
+/// Distinct items up to which their keys are kept, and found by a table of bytes: most arrays are short, and it is emptied at once.
+const FEW: usize = SLOTS / 2;
+const SLOTS: usize = 256;
 /// Items for which an emptied table keeps room.
 const KEPT: usize = 400;
 
@@ -97,17 +109,26 @@ pub struct Seen<'a> {
     items: &'a Items,
     /// Those met while they are few; then all are in the table.
     few: Vec<(Key<'a>, u32)>,
+    /// Places in `few`, from 1 on, by linear probing; 0 where it is free.
+    slots: [u8; SLOTS],
     table: HashTable<u32>,
     hasher: DefaultHashBuilder,
 }
 
 impl<'a> Seen<'a> {
     pub fn of(items: &'a Items) -> Seen<'a> {
-        Seen { items, few: Vec::new(), table: HashTable::new(), hasher: DefaultHashBuilder::default() }
+        Seen {
+            items,
+            few: Vec::new(),
+            slots: [0; SLOTS],
+            table: HashTable::new(),
+            hasher: DefaultHashBuilder::default(),
+        }
     }
     /// Forgets them. A small table stays for the next ones: to empty a large one would take long each time.
     pub fn clear(&mut self) {
         self.few.clear();
+        self.slots.fill(0);
         if !self.table.is_empty() {
             self.table.clear();
             self.table.shrink_to(KEPT, |_| 0);
@@ -117,11 +138,23 @@ impl<'a> Seen<'a> {
     pub fn len(&self) -> usize {
         self.few.len() + self.table.len()
     }
+    /// The one of the few that has this key, or the slot for it.
+    #[inline(always)]
+    fn among_few(&self, key: Key<'_>) -> std::result::Result<u32, u8> {
+        let mut slot = key.slot(&self.hasher);
+        loop {
+            match self.few.get(usize::from(self.slots[usize::from(slot)]).wrapping_sub(1)) {
+                None => return Err(slot),
+                Some((own, item)) if *own == key => return Ok(*item),
+                Some(_) => slot = slot.wrapping_add(1),
+            }
+        }
+    }
     /// The first item that was met with this key.
     #[inline(always)]
     pub fn find(&self, key: Key<'_>) -> Option<u32> {
         if self.table.is_empty() {
-            return self.few.iter().find(|(own, _)| *own == key).map(|(_, item)| *item);
+            return self.among_few(key).ok();
         }
         self.table.find(key.hash(&self.hasher), |item| self.items.key(*item) == key).copied()
     }
@@ -136,23 +169,30 @@ impl<'a> Seen<'a> {
     ///
     /// # Errors
     /// Those of [`meter::room`].
+    #[inline(always)]
     pub fn earlier(&mut self, i: u32) -> Result<Option<u32>> {
         if i.is_multiple_of(LOOK) {
             meter::tick()?;
         }
-        let Seen { items, few, table, hasher } = self;
-        let (key, hash_again) = (items.key(i), |own: &u32| items.key(*own).hash(hasher));
-        if table.is_empty() {
-            if let Some((_, earlier)) = few.iter().find(|(own, _)| *own == key) {
-                return Ok(Some(*earlier));
+        let key = self.items.key(i);
+        if self.table.is_empty() {
+            match self.among_few(key) {
+                Ok(earlier) => return Ok(Some(earlier)),
+                Err(slot) if self.few.len() < FEW => {
+                    self.few.push((key, i));
+                    self.slots[usize::from(slot)] = self.few.len() as u8;
+                    return Ok(None);
+                }
+                Err(_) => {}
             }
-            if few.len() < FEW {
-                few.push((key, i));
-                return Ok(None);
-            }
-            for (key, item) in few.drain(..) {
-                table.insert_unique(key.hash(hasher), item, hash_again);
-            }
+        }
+        self.earlier_in_table(key, i)
+    }
+    fn earlier_in_table(&mut self, key: Key<'_>, i: u32) -> Result<Option<u32>> {
+        let Seen { items, few, table, hasher, .. } = self;
+        let hash_again = |own: &u32| items.key(*own).hash(hasher);
+        for (key, item) in few.drain(..) {
+            table.insert_unique(key.hash(hasher), item, hash_again);
         }
         let hash = key.hash(hasher);
         if let Some(earlier) = table.find(hash, |own| items.key(*own) == key) {

@@ -3,7 +3,7 @@
 
 use super::composed::{COMPOSED, evaluate, type_of};
 use super::num::*;
-use super::{Call, FUNCTION, Family, Function};
+use super::{Call, FUNCTION, Family, Function, Nulls};
 use crate::bind::{call_named, element, elements};
 use crate::expr::{Expr, meter};
 use crate::func::EvalContext;
@@ -13,7 +13,7 @@ use olly_types::ty::{IntervalUnit, carrier_field};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
-const BASE: Function = Function { family: Family::DateTime, ..COMPOSED };
+const BASE: Function = Function { family: Family::DateTime, nulls: Nulls::Propagate, ..COMPOSED };
 
 macro_rules! window {
     ($name:literal, $most:literal, $arguments:literal, $doc:literal, $sample:literal, $part:expr) => {

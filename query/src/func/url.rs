@@ -369,24 +369,34 @@ fn parameter(s: &[u8], name: &[u8]) -> Option<(usize, std::ops::Range<usize>)> {
     }
     None
 }
-fn cut_parameter(s: &mut Vec<u8>, name: &[u8]) {
-    let Some((mut from, value)) = parameter(s, name) else { return };
-    let mut to = value.end;
-    if s.get(to) == Some(&b'&') {
-        to += 1;
-    } else if s.get(from - 1) == Some(&b'&') {
-        from -= 1;
-    }
-    s.drain(from..to);
+/// What goes with a parameter: it and the `&` behind it, or else the one before it.
+fn cut_of(s: &[u8], name: &[u8]) -> Option<std::ops::Range<usize>> {
+    let (from, value) = parameter(s, name)?;
+    Some(match (s.get(from - 1), s.get(value.end)) {
+        (_, Some(b'&')) => from..value.end + 1,
+        (Some(b'&'), _) => from - 1..value.end,
+        _ => from..value.end,
+    })
 }
+
+/// The text without these parts of it, which begin in ascending order and may overlap.
+fn put_without(s: &[u8], cuts: impl IntoIterator<Item = std::ops::Range<usize>>, out: &mut Vec<u8>) {
+    let mut at = 0;
+    for cut in cuts {
+        out.extend_from_slice(s.get(at..cut.start).unwrap_or_default());
+        at = at.max(cut.end);
+    }
+    out.extend_from_slice(s.get(at..).unwrap_or_default());
+}
+
+/// As in ClickHouse each name is looked for in the whole URL, not in what the others have left of it.
 fn cut_parameters(call: &Call<'_>) -> Result<ArrayRef> {
     use arrow::array::AsArray;
     let t = Texts::of(call, 0)?;
     if call.types[1].is_string() {
         let n = Texts::of(call, 1)?;
         return build(call.rows, |r, out| {
-            out.extend_from_slice(t.get(r));
-            cut_parameter(out, n.get(r));
+            put_without(t.get(r), cut_of(t.get(r), n.get(r)), out);
             Ok(())
         });
     }
@@ -396,10 +406,10 @@ fn cut_parameters(call: &Call<'_>) -> Result<ArrayRef> {
     let lists = call.array(1)?;
     let lists = lists.as_list::<i32>();
     build(call.rows, |r, out| {
-        out.extend_from_slice(t.get(r));
-        for name in lists.value(r).as_binary_view().iter().flatten() {
-            cut_parameter(out, name);
-        }
+        let (url, names) = (t.get(r), lists.value(r));
+        let mut cuts: Vec<_> = names.as_binary_view().iter().flatten().filter_map(|name| cut_of(url, name)).collect();
+        cuts.sort_unstable_by_key(|cut| cut.start);
+        put_without(url, cuts, out);
         Ok(())
     })
 }

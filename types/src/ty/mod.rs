@@ -127,8 +127,12 @@ impl Type {
 
     pub fn nullable(inner: Type) -> Type {
         match inner {
-            t @ Type::Nullable(_) => t,
+            t if t.is_nullable() => t,
             Type::LowCardinality(t) => Type::LowCardinality(Arc::new(Type::nullable((*t).clone()))),
+            // NULL goes into the dictionary, where the name cannot follow.
+            Type::SimpleAggregateFunction(_, t) if matches!(*t, Type::LowCardinality(_)) => {
+                Type::nullable((*t).clone())
+            }
             t => Type::Nullable(Arc::new(t)),
         }
     }

@@ -1,0 +1,259 @@
+//! Numbers for the keys of rows, from 0 on in the order in which they come: for joins, LIMIT BY, INTERSECT and their like. Nothing is
+//! allocated for a single key.
+//!
+//! A large table is in no cache, and to wait for it key after key is most of what these take. So the table is our own, and the
+//! slots of some keys are read ahead, which the processor does many at a time.
+
+use super::QueryEnv;
+use crate::func::num::bits;
+use crate::plan::udf::to_df;
+use arrow::array::{Array, ArrayRef, RecordBatch};
+use arrow::datatypes::{DataType, Schema};
+use arrow::error::ArrowError;
+use arrow::row::{RowConverter, Rows, SortField};
+use datafusion::common::Result as DfResult;
+use hashbrown::DefaultHashBuilder;
+use olly_types::budget::Reservation;
+use olly_types::{Code, Error};
+use std::hash::{BuildHasher, Hash};
+use std::sync::Arc;
+
+/// The number of a key that has not come.
+pub(super) const UNKNOWN: u32 = u32::MAX;
+
+/// Keys whose slots are read ahead together. Of a whole batch the first would have left the nearest caches when their turn comes.
+const AHEAD: usize = 64;
+
+/// A table of fewer slots is kept mostly free: while it fits a cache, what takes time is a key that is not at its first place.
+const ROOMY: usize = 4096;
+
+/// The keys of a batch, as one [`KeyNumbers`] compares them.
+pub(super) struct Hashed {
+    values: Values,
+    pub(super) hashes: Vec<u32>,
+}
+
+enum Values {
+    /// Of one column of integers.
+    Integers(Vec<u64>),
+    Bytes(Rows),
+}
+
+/// A key's number with its hash, so that the table grows without a look at the keys.
+#[derive(Clone, Copy)]
+struct Slot {
+    hash: u32,
+    number: u32,
+}
+
+impl Slot {
+    const FREE: Slot = Slot { hash: u32::MAX, number: UNKNOWN };
+
+    fn is_free(self) -> bool {
+        self.number == Slot::FREE.number
+    }
+}
+
+/// Fewer than 2^32 keys.
+pub(super) struct KeyNumbers {
+    /// The type of keys that are compared as integers.
+    integer: Option<DataType>,
+    converter: RowConverter,
+    hasher: DefaultHashBuilder,
+    /// A power of two of them, at least a third free. A key has the first from [`KeyNumbers::home`] on that was free.
+    slots: Vec<Slot>,
+    /// The keys by their numbers are in one of the two, as they are in [`Values`].
+    integers: Vec<u64>,
+    bytes: Rows,
+}
+
+impl KeyNumbers {
+    /// `types`: of the columns of a key. `has_null`: whether a key with NULL is added or sought.
+    pub(super) fn new(types: Vec<DataType>, has_null: bool) -> Result<KeyNumbers, ArrowError> {
+        let integer = types.first().filter(|ty| types.len() == 1 && ty.is_integer() && !has_null).cloned();
+        let converter = RowConverter::new(types.into_iter().map(SortField::new).collect())?;
+        Ok(KeyNumbers {
+            integer,
+            bytes: converter.empty_rows(0, 0),
+            converter,
+            hasher: DefaultHashBuilder::default(),
+            slots: vec![Slot::FREE; 8],
+            integers: Vec::new(),
+        })
+    }
+
+    /// The keys of rows that are about to be added or sought.
+    pub(super) fn hashed(&self, columns: &[ArrayRef]) -> Result<Hashed, ArrowError> {
+        let numbers = match columns {
+            [column] if Some(column.data_type()) == self.integer.as_ref() => bits(column).ok(),
+            _ => None,
+        };
+        let (hashes, values): (Vec<u32>, Values) = match numbers {
+            Some(numbers) => (numbers.iter().map(|key| self.hash(*key)).collect(), Values::Integers(numbers)),
+            None => {
+                let rows = self.converter.convert_columns(columns)?;
+                (rows.iter().map(|key| self.hash(key.data())).collect(), Values::Bytes(rows))
+            }
+        };
+        Ok(Hashed { values, hashes })
+    }
+
+    fn read_ahead(&self, hashes: &[u32]) {
+        if self.slots.len() > ROOMY {
+            std::hint::black_box(hashes.iter().fold(0, |all, hash| all ^ self.slots[self.home(*hash)].number));
+        }
+    }
+
+    fn hash(&self, key: impl Hash) -> u32 {
+        // Mixed once more, by the golden ratio: with some seeds numbers that follow each other would crowd in few places.
+        let hash = self.hasher.hash_one(key);
+        ((hash ^ (hash >> 32)).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32) as u32
+    }
+
+    /// By the highest bits, so that a table that grows is filled from its start to its end.
+    fn home(&self, hash: u32) -> usize {
+        ((u128::from(hash) * self.slots.len() as u128) >> 32) as usize
+    }
+
+    /// The place of the slot with this hash whose number `is_it`, or else of the free one that it would get.
+    #[inline(always)]
+    fn place(&self, hash: u32, is_it: impl Fn(usize) -> bool) -> usize {
+        let mut place = self.home(hash);
+        loop {
+            let slot = self.slots[place];
+            if slot.is_free() || (slot.hash == hash && is_it(slot.number as usize)) {
+                return place;
+            }
+            place = (place + 1) & (self.slots.len() - 1);
+        }
+    }
+
+    #[inline(always)]
+    fn place_of(&self, keys: &Hashed, i: usize) -> usize {
+        match &keys.values {
+            Values::Integers(own) => self.place(keys.hashes[i], |number| self.integers[number] == own[i]),
+            Values::Bytes(own) => self.place(keys.hashes[i], |number| self.bytes.row(number) == own.row(i)),
+        }
+    }
+
+    /// How many keys there are.
+    pub(super) fn count(&self) -> usize {
+        self.integers.len() + self.bytes.num_rows()
+    }
+
+    pub(super) fn bytes(&self) -> u64 {
+        (self.bytes.size() + self.integers.capacity() * size_of::<u64>() + size_of_val(&self.slots[..])) as u64
+    }
+
+    /// Adds the keys of the rows that are `wanted`, and tells of each: its row, its number, and whether it is new.
+    #[inline]
+    pub(super) fn add(
+        &mut self,
+        keys: &Hashed,
+        wanted: impl Fn(usize) -> bool,
+        mut each: impl FnMut(usize, u32, bool),
+    ) {
+        for (from, hashes) in (0..).step_by(AHEAD).zip(keys.hashes.chunks(AHEAD)) {
+            self.read_ahead(hashes);
+            for i in (from..from + hashes.len()).filter(|i| wanted(*i)) {
+                let place = self.place_of(keys, i);
+                match self.slots[place] {
+                    slot if slot.is_free() => each(i, self.insert(keys, i, place), true),
+                    slot => each(i, slot.number, false),
+                }
+            }
+        }
+    }
+
+    #[inline(always)]
+    fn insert(&mut self, keys: &Hashed, i: usize, place: usize) -> u32 {
+        let number = self.count() as u32;
+        self.slots[place] = Slot { hash: keys.hashes[i], number };
+        match &keys.values {
+            Values::Integers(own) => self.integers.push(own[i]),
+            Values::Bytes(own) => self.bytes.push(own.row(i)),
+        }
+        let most = if self.slots.len() < ROOMY { self.slots.len() / 8 } else { 2 * self.slots.len() / 3 };
+        if self.count() > most {
+            self.grow();
+        }
+        number
+    }
+
+    #[cold]
+    fn grow(&mut self) {
+        let more = vec![Slot::FREE; 2 * self.slots.len()];
+        for slot in std::mem::replace(&mut self.slots, more).into_iter().filter(|slot| !slot.is_free()) {
+            let place = self.place(slot.hash, |_| false);
+            self.slots[place] = slot;
+        }
+    }
+
+    /// The number of the key of each of so many rows; [`UNKNOWN`] also for those that are not `wanted`.
+    #[inline]
+    pub(super) fn find(&self, keys: &Hashed, rows: usize, wanted: impl Fn(usize) -> bool) -> Vec<u32> {
+        let mut numbers = vec![UNKNOWN; rows];
+        for (from, hashes) in (0..).step_by(AHEAD).zip(keys.hashes.chunks(AHEAD)) {
+            self.read_ahead(hashes);
+            for (i, number) in numbers.iter_mut().enumerate().skip(from).take(hashes.len()) {
+                if wanted(i) {
+                    *number = self.slots[self.place_of(keys, i)].number;
+                }
+            }
+        }
+        numbers
+    }
+}
+
+/// The numbers of the keys that batches have at some places, held of the query's memory. NULL is a key like others.
+pub(super) struct Groups {
+    places: Vec<usize>,
+    numbers: KeyNumbers,
+    /// What [`Groups::hold`] was told.
+    beside: u64,
+    held: Reservation,
+}
+
+impl Groups {
+    pub(super) fn new(schema: &Schema, places: Vec<usize>, env: &QueryEnv) -> DfResult<Groups> {
+        let fields = || places.iter().map(|place| schema.field(*place));
+        let types = fields().map(|field| field.data_type().clone()).collect();
+        let numbers = KeyNumbers::new(types, fields().any(|field| field.is_nullable()))?;
+        Ok(Groups { places, numbers, beside: 0, held: env.memory.empty() })
+    }
+    pub(super) fn count(&self) -> usize {
+        self.numbers.count()
+    }
+    /// Of the keys, and of what [`Groups::hold`] was told.
+    pub(super) fn bytes(&self) -> u64 {
+        self.held.bytes()
+    }
+    fn hashed(&self, batch: &RecordBatch) -> DfResult<Hashed> {
+        let columns: Vec<ArrayRef> = self.places.iter().map(|place| Arc::clone(batch.column(*place))).collect();
+        Ok(self.numbers.hashed(&columns)?)
+    }
+    /// The group of each row.
+    pub(super) fn of(&mut self, batch: &RecordBatch) -> DfResult<Vec<usize>> {
+        if self.count() + batch.num_rows() >= UNKNOWN as usize {
+            return Err(to_df(Error::new(Code::SetSizeLimitExceeded, "The query has more than 2^32 different keys")));
+        }
+        let (keys, mut groups) = (self.hashed(batch)?, Vec::with_capacity(batch.num_rows()));
+        self.numbers.add(&keys, |_| true, |_, number, _| groups.push(number as usize));
+        self.hold(0)?;
+        Ok(groups)
+    }
+    /// The same without new groups: None for the rows that have none.
+    pub(super) fn known(&self, batch: &RecordBatch) -> DfResult<Vec<Option<usize>>> {
+        let numbers = self.numbers.find(&self.hashed(batch)?, batch.num_rows(), |_| true);
+        Ok(numbers.into_iter().map(|number| (number != UNKNOWN).then_some(number as usize)).collect())
+    }
+    /// Bytes that somebody keeps for the groups, beyond [`COUNTER`] for each.
+    pub(super) fn hold(&mut self, more: u64) -> DfResult<()> {
+        self.beside += more;
+        let bytes = self.numbers.bytes() + COUNTER * self.count() as u64 + self.beside;
+        self.held.resize(bytes).map_err(|e| to_df(e.into()))
+    }
+}
+
+/// Bytes of a count in a list that doubles: most who ask for groups keep one for each.
+const COUNTER: u64 = 2 * size_of::<u64>() as u64;
