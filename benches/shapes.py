@@ -25,6 +25,7 @@ WORDS = " OR ".join(f"s LIKE '%items/{i}7 %'" for i in range(10))
 NUMBERS = " OR ".join(f"u = {77 * i}" for i in range(40))
 TEAMS = """CREATE DICTIONARY {f}_teams (name String, team String) PRIMARY KEY name LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0)
     SOURCE(CLICKHOUSE(QUERY 'SELECT concat(''service-'', toString(number)) AS name, toString(number % 7) AS team FROM numbers(30)'))"""
+LATEST = "CREATE TABLE {f}_latest ENGINE = ReplacingMergeTree(id) ORDER BY (k, t64) AS SELECT * FROM {f}"
 SHAPES = {
     "join by alternatives": "SELECT count() FROM {f} a JOIN {f} b ON a.id = b.id * 2 OR a.id * 3 = b.id",
     "comma join": "SELECT sum(b.u) FROM {f} a, {f} b WHERE a.id = b.id",
@@ -123,6 +124,8 @@ SHAPES = {
     "timings of each user": "SELECT sum(q) FROM (SELECT quantileTiming(0.9)(id % 5000) AS q FROM {f} GROUP BY u)",
     "the ten least": "SELECT k, groupArraySorted(10)(u) FROM {f} GROUP BY k ORDER BY k",
     "quantiles by bins": "SELECT k, quantileBFloat16(0.9)(u), round(quantileDD(0.01, 0.9)(u)) FROM {f} GROUP BY k ORDER BY k",
+    "FINAL where no key is twice": "SELECT k, max(s) FROM {f}_latest FINAL GROUP BY k ORDER BY k",
+    "addresses from texts": "WITH IPv4NumToString(intHash32(id) % 4000000000) AS ip SELECT sum(IPv4StringToNum(ip)), max(hex(IPv6StringToNum(ip))) FROM {f}",
     "OR of numbers": f"SELECT count() FROM {{f}} WHERE {NUMBERS}",
 }
 
@@ -137,8 +140,11 @@ def main():
         client = server.client(database="default")
         try:
             load(server, client, peer, options.rows)
-            client.raw(TEAMS.format(f="f"))
-            peer.query(TEAMS.format(f="d.f"))
+            for made in (TEAMS, LATEST):
+                client.raw(made.format(f="f"))
+                peer.query(made.format(f="d.f"))
+            peer.query("OPTIMIZE TABLE d.f_latest FINAL")
+            client.raw("OPTIMIZE TABLE f_latest FINAL")
             for name, sql in SHAPES.items():
                 if not re.search(options.only, name):
                     continue

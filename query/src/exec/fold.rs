@@ -68,7 +68,7 @@ impl RowOperator for FoldRows {
             shared: more.get(1).copied(),
             stay: self.stay,
             batches: Vec::new(),
-            key: None,
+            key: Vec::new(),
             group: Group::default(),
             out: Vec::new(),
             held: env.memory.empty(),
@@ -139,6 +139,7 @@ impl Group {
     }
 
     /// The rows that stay.
+    #[inline(always)]
     fn end(self, stay: Stay, out: &mut Vec<Place>) {
         match stay {
             Stay::First | Stay::Last => out.extend(self.last),
@@ -173,7 +174,8 @@ struct Folder {
     stay: Stay,
     /// What is left of earlier batches, and the one at hand.
     batches: Vec<RecordBatch>,
-    key: Option<Box<[u8]>>,
+    /// Of the last row so far. Before the first row it ends a group that has none.
+    key: Vec<u8>,
     group: Group,
     out: Vec<Place>,
     held: Reservation,
@@ -194,9 +196,9 @@ impl Folder {
         for row in 0..rows {
             let key = keys.as_ref().map(|k| k.row(row));
             let key = key.as_ref().map(|k| k.data()).unwrap_or_default();
-            if self.key.as_deref() != Some(key) {
+            if self.key != key {
                 std::mem::take(&mut self.group).end(self.stay, &mut self.out);
-                self.key = Some(key.into());
+                key.clone_into(&mut self.key);
             }
             let sign = signs.as_ref().map_or(1, |s| s.value(row));
             if let Some(other) = self.group.add((number, row), sign, self.stay)

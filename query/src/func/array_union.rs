@@ -1,6 +1,6 @@
 //! Arrays as sets: their union, what not all of them have, one without another.
 
-use super::array::{BASE, bounds, choose, choose_into, item, lists};
+use super::array::{BASE, bounds, choose_into, item, lists};
 use super::coerce::coerce_in;
 use super::num::*;
 use super::seen::{Items, Seen};
@@ -9,6 +9,7 @@ use super::{Arg, Call, Function, Nulls, pairs};
 use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
+use arrow::buffer::NullBuffer;
 use olly_types::{Code, Error, Result, Type};
 use std::cmp::Ordering;
 
@@ -184,11 +185,12 @@ fn remove(call: &Call<'_>) -> Result<ArrayRef> {
     let items = coerce_in(list.values(), ty, &own, call.context)?;
     let value = coerce_in(&call.array(1)?, &call.types[1], &to, call.context)?;
     let order = pairs::order_or_null((&items, &own), (&value, &to), true);
-    choose(&list, call.result, |from, end, row| {
-        meter::tick()?;
-        let mut kept = Vec::with_capacity((end - from) as usize);
+    let (of_items, of_values, mut comparisons) = (list.values().nulls(), value.nulls(), meter::Comparisons::default());
+    let is_null = |nulls: Option<&NullBuffer>, i: usize| nulls.is_some_and(|nulls| nulls.is_null(i));
+    choose_into(&list, call.result, |from, end, row, kept| {
+        comparisons.add((end - from) as usize)?;
         for i in from..end {
-            let same = match (list.values().is_null(i as usize), value.is_null(row)) {
+            let same = match (is_null(of_items, i as usize), is_null(of_values, row)) {
                 (false, false) => order(i as usize, row)? == Some(Some(Ordering::Equal)),
                 (a, b) => a && b,
             };
@@ -196,6 +198,6 @@ fn remove(call: &Call<'_>) -> Result<ArrayRef> {
                 kept.push(i);
             }
         }
-        Ok(kept)
+        Ok(())
     })
 }

@@ -98,8 +98,9 @@ pub const FUNCTIONS: &[Function] = &[
         eval: |c| {
             let numbers = vals::<u64>(c, 0)?;
             build(c.rows, |row, out| {
-                let [_, _, a, b, c, d, e, f] = numbers.get(row).to_be_bytes();
-                out.extend(format!("{a:02X}:{b:02X}:{c:02X}:{d:02X}:{e:02X}:{f:02X}").into_bytes());
+                let digit = |half: u8| b"0123456789ABCDEF"[usize::from(half & 15)];
+                let [_, _, bytes @ ..] = numbers.get(row).to_be_bytes();
+                out.extend_from_slice(&bytes.map(|byte| [b':', digit(byte >> 4), digit(byte)]).as_flattened()[1..]);
                 Ok(())
             })
         },

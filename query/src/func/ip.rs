@@ -1,12 +1,15 @@
 //! IP addresses: texts and numbers of them, ranges.
 
+use super::hash::fixed_array;
 use super::num::*;
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::metered::array_of;
-use arrow::array::ArrayRef;
+use arrow::array::{ArrayRef, FixedSizeBinaryArray, UInt32Array};
 use olly_types::text::{parse_ipv4, parse_ipv6, write_ipv4, write_ipv6};
 use olly_types::{Code, Error, Result, Type, Value};
+use std::net::Ipv4Addr;
+use std::sync::Arc;
 
 const BASE: Function = Function { family: Family::Ip, arity: (1, 1), ..FUNCTION };
 const MAPPED: [u8; 12] = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff];
@@ -49,10 +52,8 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT IPv4StringToNum('192.168.1.1')"],
         infer: |a| want_string(&a[0].ty, "IPv4StringToNum").map(|()| Type::UInt32),
         eval: |c| {
-            v4_numbers(c, &Type::UInt32, |_| match c.context.modes.addresses_or_default {
-                true => Ok(Value::UInt(0)),
-                false => Err(Error::new(Code::CannotParseIpv4, "Invalid IPv4 value")),
-            })
+            let wrong = || Error::new(Code::CannotParseIpv4, "Invalid IPv4 value");
+            v4_numbers(c, || if c.context.modes.addresses_or_default { Ok(Some(0)) } else { Err(wrong()) })
         },
         ..BASE
     },
@@ -62,7 +63,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The number of an address, 0 where it is none.",
         examples: &["SELECT IPv4StringToNumOrDefault('x')"],
         infer: |a| want_string(&a[0].ty, "IPv4StringToNumOrDefault").map(|()| Type::UInt32),
-        eval: |c| v4_numbers(c, &Type::UInt32, |_| Ok(Value::UInt(0))),
+        eval: |c| v4_numbers(c, || Ok(Some(0))),
         ..BASE
     },
     Function {
@@ -71,7 +72,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The number of an address, NULL where it is none.",
         examples: &["SELECT IPv4StringToNumOrNull('x')"],
         infer: |a| want_string(&a[0].ty, "IPv4StringToNumOrNull").map(|()| Type::nullable(Type::UInt32)),
-        eval: |c| v4_numbers(c, &Type::nullable(Type::UInt32), |_| Ok(Value::Null)),
+        eval: |c| v4_numbers(c, || Ok(None)),
         ..BASE
     },
     Function {
@@ -102,10 +103,8 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT hex(IPv6StringToNum('::1'))"],
         infer: |a| want_string(&a[0].ty, "IPv6StringToNum").map(|()| Type::FixedString(16)),
         eval: |c| {
-            v6_bytes(c, &Type::FixedString(16), |_| match c.context.modes.addresses_or_default {
-                true => Ok(Value::Bytes([0; 16].into())),
-                false => Err(Error::new(Code::CannotParseIpv6, "Invalid IPv6 value")),
-            })
+            let wrong = || Error::new(Code::CannotParseIpv6, "Invalid IPv6 value");
+            v6_bytes(c, || if c.context.modes.addresses_or_default { Ok(Some([0; 16])) } else { Err(wrong()) })
         },
         ..BASE
     },
@@ -115,7 +114,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The 16 bytes of an address, zeroes where it is none.",
         examples: &["SELECT hex(IPv6StringToNumOrDefault('x'))"],
         infer: |a| want_string(&a[0].ty, "IPv6StringToNumOrDefault").map(|()| Type::FixedString(16)),
-        eval: |c| v6_bytes(c, &Type::FixedString(16), |_| Ok(Value::Bytes([0; 16].into()))),
+        eval: |c| v6_bytes(c, || Ok(Some([0; 16]))),
         ..BASE
     },
     Function {
@@ -124,7 +123,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The 16 bytes of an address, NULL where it is none.",
         examples: &["SELECT IPv6StringToNumOrNull('x')"],
         infer: |a| want_string(&a[0].ty, "IPv6StringToNumOrNull").map(|()| Type::nullable(Type::FixedString(16))),
-        eval: |c| v6_bytes(c, &Type::nullable(Type::FixedString(16)), |_| Ok(Value::Null)),
+        eval: |c| v6_bytes(c, || Ok(None)),
         ..BASE
     },
     Function {
@@ -138,12 +137,7 @@ pub const FUNCTIONS: &[Function] = &[
             Type::UInt32 => Ok(Type::FixedString(16)),
             ref other => Err(super::num::illegal(other, "IPv4ToIPv6")),
         },
-        eval: |c| {
-            let n = natives::<u32>(&c.array(0)?)?;
-            let values: Vec<Value> =
-                n.into_iter().map(|n| Value::bytes([&MAPPED[..], &n.to_be_bytes()].concat())).collect();
-            array_of(&values, if *c.types[0].base() == Type::Ipv4 { &Type::Ipv6 } else { &Type::FixedString(16) })
-        },
+        eval: |c| fixed_array(16, borrowed::<u32>(&c.array(0)?)?.iter().copied().map(mapped)),
         ..BASE
     },
     Function {
@@ -289,27 +283,27 @@ fn v4_texts(call: &Call<'_>, f: impl Fn(u32, &mut Vec<u8>)) -> Result<ArrayRef> 
         Ok(())
     })
 }
-fn v4_numbers(call: &Call<'_>, ty: &Type, otherwise: impl Fn(&[u8]) -> Result<Value>) -> Result<ArrayRef> {
+/// What `read` makes of each text; of those that it does not take what `otherwise` gives, where None is NULL.
+fn parsed<T>(
+    call: &Call<'_>,
+    read: impl Fn(&[u8]) -> Option<T>,
+    otherwise: impl Fn() -> Result<Option<T>>,
+) -> Result<Vec<Option<T>>> {
     let t = Texts::of(call, 0)?;
-    let value = |r| match parse_ipv4(t.get(r)) {
-        Ok(n) => Ok(Value::UInt(u64::from(n))),
-        Err(_) => otherwise(t.get(r)),
-    };
-    array_of(&(0..call.rows).map(value).collect::<Result<Vec<_>>>()?, ty)
+    (0..call.rows).map(|r| read(t.get(r)).map_or_else(&otherwise, |address| Ok(Some(address)))).collect()
+}
+fn v4_numbers(call: &Call<'_>, otherwise: impl Fn() -> Result<Option<u32>>) -> Result<ArrayRef> {
+    Ok(Arc::new(UInt32Array::from(parsed(call, |s| parse_ipv4(s).ok(), otherwise)?)))
+}
+fn mapped(v4: u32) -> [u8; 16] {
+    Ipv4Addr::from(v4).to_ipv6_mapped().octets()
 }
 fn either(s: &[u8]) -> Option<[u8; 16]> {
-    match parse_ipv4(s) {
-        Ok(n) => [&MAPPED[..], &n.to_be_bytes()].concat().try_into().ok(),
-        Err(_) => parse_ipv6(s).ok(),
-    }
+    parse_ipv4(s).map(mapped).or_else(|_| parse_ipv6(s)).ok()
 }
-fn v6_bytes(call: &Call<'_>, ty: &Type, otherwise: impl Fn(&[u8]) -> Result<Value>) -> Result<ArrayRef> {
-    let t = Texts::of(call, 0)?;
-    let value = |r| match either(t.get(r)) {
-        Some(b) => Ok(Value::bytes(b)),
-        None => otherwise(t.get(r)),
-    };
-    array_of(&(0..call.rows).map(value).collect::<Result<Vec<_>>>()?, ty)
+fn v6_bytes(call: &Call<'_>, otherwise: impl Fn() -> Result<Option<[u8; 16]>>) -> Result<ArrayRef> {
+    let all = parsed(call, either, otherwise)?.into_iter();
+    Ok(Arc::new(FixedSizeBinaryArray::try_from_sparse_iter_with_size(all, 16).map_err(crate::expr::internal)?))
 }
 
 enum Address {

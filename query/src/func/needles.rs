@@ -4,7 +4,6 @@ use super::character_steps::count;
 use super::num::{array, flags, illegal};
 use super::text::{Texts, put_mapped, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
-use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
 use memchr::memmem::Finder;
 use olly_types::value::value_at;
@@ -32,7 +31,7 @@ macro_rules! needles {
                 infer: |a| needles_type(a, $index).map(|()| Type::UInt64),
                 eval: |c| {
                     let index = |at: &[u64]| at.iter().position(|p| *p > 0).map_or(0, |i| i as u64 + 1);
-                    Ok(array(places(c, $letters)?.iter().map(|at| index(at)).collect::<Vec<u64>>()))
+                    places(c, $letters, index).map(array)
                 },
                 ..BASE
             },
@@ -44,7 +43,7 @@ macro_rules! needles {
                 infer: |a| needles_type(a, $first).map(|()| Type::UInt64),
                 eval: |c| {
                     let first = |at: &[u64]| at.iter().copied().filter(|p| *p > 0).min().unwrap_or(0);
-                    Ok(array(places(c, $letters)?.iter().map(|at| first(at)).collect::<Vec<u64>>()))
+                    places(c, $letters, first).map(array)
                 },
                 ..BASE
             },
@@ -55,8 +54,12 @@ macro_rules! needles {
                 examples: &[concat!("SELECT ", $all, "('hello', ['lo', 'he'])")],
                 infer: |a| needles_type(a, $all).map(|()| Type::array(Type::UInt64)),
                 eval: |c| {
-                    let list = |at: Vec<u64>| Value::Array(at.into_iter().map(Value::UInt).collect());
-                    array_of(&places(c, $letters)?.into_iter().map(list).collect::<Vec<Value>>(), c.result)
+                    let mut all = Vec::new();
+                    let lengths = places(c, $letters, |at| {
+                        all.extend_from_slice(at);
+                        at.len()
+                    })?;
+                    super::array::lists(c.result, lengths, array(all))
                 },
                 ..BASE
             },
@@ -181,7 +184,7 @@ fn needles(call: &Call<'_>, row: usize, letters: Letters) -> Result<Vec<Option<V
 fn any(call: &Call<'_>, letters: Letters) -> Result<ArrayRef> {
     let texts = Texts::of(call, 0)?;
     if !call.is_const(1) {
-        return Ok(flags(places(call, letters)?.into_iter().map(|at| at.iter().any(|at| *at > 0)).collect()));
+        return places(call, letters, |at| at.iter().any(|at| *at > 0)).map(flags);
     }
     // The automaton itself knows ASCII letters of either case.
     let ascii = letters.any_case && !letters.utf8;
@@ -198,12 +201,12 @@ fn any(call: &Call<'_>, letters: Letters) -> Result<ArrayRef> {
     Ok(flags((0..call.rows).map(found).collect()))
 }
 
-/// Where each needle is found in each row's text, from 1 on; 0 where it is not.
-fn places(call: &Call<'_>, letters: Letters) -> Result<Vec<Vec<u64>>> {
+/// For each row what `of` makes of the places where each needle is found in its text, from 1 on; 0 where it is not.
+fn places<T>(call: &Call<'_>, letters: Letters, mut of: impl FnMut(&[u64]) -> T) -> Result<Vec<T>> {
     let texts = Texts::of(call, 0)?;
     let constant = if call.is_const(1) { needles(call, 0, letters)? } else { Vec::new() };
     let finders: Vec<Option<Finder<'_>>> = constant.iter().map(|n| n.as_ref().map(Finder::new)).collect();
-    let (mut out, mut folded) = (Vec::with_capacity(call.rows), Vec::new());
+    let (mut out, mut at, mut folded) = (Vec::with_capacity(call.rows), Vec::new(), Vec::new());
     for row in 0..call.rows {
         if row % 256 == 255 {
             crate::expr::meter::tick()?;
@@ -215,11 +218,13 @@ fn places(call: &Call<'_>, letters: Letters) -> Result<Vec<Vec<u64>>> {
             Some(at) => at as u64 + 1,
             None => 0,
         };
-        out.push(if call.is_const(1) {
-            finders.iter().map(|finder| place(finder.as_ref())).collect()
+        at.clear();
+        if call.is_const(1) {
+            at.extend(finders.iter().map(|finder| place(finder.as_ref())));
         } else {
-            needles(call, row, letters)?.iter().map(|n| place(n.as_ref().map(Finder::new).as_ref())).collect()
-        });
+            at.extend(needles(call, row, letters)?.iter().map(|n| place(n.as_ref().map(Finder::new).as_ref())));
+        }
+        out.push(of(&at));
     }
     Ok(out)
 }
