@@ -1,6 +1,6 @@
 //! quantileBFloat16 and quantileBFloat16Weighted: of values rounded to the upper half of a Float32, which are few.
 
-use super::groups::{Group, Grouped, Seeded, sorted};
+use super::groups::{Group, Grouped, Seeded, sorted, tally};
 use super::quantile::result_type;
 use super::sampled::{Spec, is_taken, sampled};
 use super::weighted::whole_weight;
@@ -50,15 +50,6 @@ fn value_type(name: &str, args: &[Type]) -> Result<Type> {
 #[derive(Default)]
 struct Counts(HashMap<u32, u64, Seeded>);
 
-impl Counts {
-    fn count(&mut self, bits: u32, times: u64) -> isize {
-        let before = self.0.capacity();
-        let count = self.0.entry(bits).or_default();
-        *count = count.wrapping_add(times);
-        (self.0.capacity() - before) as isize * 20
-    }
-}
-
 impl Group for Counts {
     type Columns = (Vec<f32>, Option<Vec<u64>>);
     type Spec = Spec;
@@ -67,7 +58,10 @@ impl Group for Counts {
     }
     fn add(&mut self, _: &Spec, (values, weights): &Self::Columns, row: usize) -> Result<isize> {
         let value = values[row];
-        Ok(if value.is_nan() { 0 } else { self.count(value.to_bits() >> 16, weights.as_ref().map_or(1, |w| w[row])) })
+        if value.is_nan() {
+            return Ok(0);
+        }
+        tally(&mut self.0, value.to_bits() >> 16, weights.as_ref().map_or(1, |w| w[row]))
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
         sorted(&self.0).into_iter().for_each(|(bits, count)| (*bits, *count).put(out));
@@ -78,7 +72,7 @@ impl Group for Counts {
         let mut grown = 0;
         while !r.is_empty() {
             let (bits, count) = <(u32, u64)>::take(&mut r)?;
-            grown += self.count(bits & u32::from(u16::MAX), count);
+            grown += tally(&mut self.0, bits & u32::from(u16::MAX), count)?;
         }
         Ok(grown)
     }

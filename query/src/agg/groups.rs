@@ -7,7 +7,7 @@ use arrow::array::{ArrayRef, StructArray};
 use arrow::datatypes::DataType;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
-use std::hash::{BuildHasher, Hasher, RandomState};
+use std::hash::{BuildHasher, Hash, Hasher, RandomState};
 use std::sync::{Arc, LazyLock};
 
 /// One group's state. `Self::Columns` is a batch's arguments, read once per batch.
@@ -112,6 +112,21 @@ impl Hasher for BytesHasher {
         let product = u128::from(self.0 ^ number) * 0x243f_6a88_85a3_08d3;
         self.0 = product as u64 ^ (product >> 64) as u64;
     }
+}
+
+/// Adds to the count of a number, which wraps; by how many bytes the table grew.
+#[inline]
+pub fn tally<K: Hash + Eq>(counts: &mut HashMap<K, u64, Seeded>, key: K, times: u64) -> Result<isize> {
+    // With its share of the free places.
+    const ENTRY: usize = 20;
+    if let Some(count) = counts.get_mut(&key) {
+        *count = count.wrapping_add(times);
+        return Ok(0);
+    }
+    let before = counts.capacity();
+    before_growth(counts.len(), before, ENTRY)?;
+    counts.insert(key, times);
+    Ok(((counts.capacity() - before) * ENTRY) as isize)
 }
 
 /// A table's entries by their keys: in one order, whatever the table's is.

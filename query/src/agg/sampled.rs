@@ -1,7 +1,7 @@
 //! Quantiles of samples and of rounded values, which equal ClickHouse's to the last bit: quantileTiming, quantileTimingWeighted and
 //! quantileDeterministic.
 
-use super::groups::{Group, Grouped, Seeded, push, sorted};
+use super::groups::{Group, Grouped, push};
 use super::quantile::{levels, listed_as, result_type};
 use super::weighted::whole_weight;
 use super::whole::{Number, Word};
@@ -12,7 +12,6 @@ use crate::func::wide;
 use crate::state::Reader;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
-use std::collections::HashMap;
 
 macro_rules! sampled {
     ($name:literal, $many:literal, $median:literal, $args:literal, $n:literal, $doc:literal, $infer:expr, $create:expr) => {
@@ -149,8 +148,10 @@ const STEP: u64 = 16;
 /// So many single values, and so much weight, are still kept as they are.
 const FEW: u64 = 5672;
 const LITTLE: u64 = 31;
-/// A table of so many different times is half as large as a list of all.
+/// Pairs of so many different times are half as large as a list of all.
 const SPARSE: usize = 4096;
+/// Pairs that may wait behind those that are in order, beside a quarter of these.
+const WAITING: usize = 32;
 /// Of a row that does not count.
 const NO_TIME: u16 = u16::MAX;
 
@@ -172,8 +173,10 @@ const HEAVIEST: [Heaviest; 4] = [Heaviest::Merged, Heaviest::Light, Heaviest::He
 /// How often each time was met. State: a byte of [`HEAVIEST`], and pairs by ascending time.
 #[derive(Default)]
 struct Timings {
-    /// Beside `dense` it has only the times whose count was 0 once: they were met all the same.
-    counts: HashMap<u64, u64, Seeded>,
+    /// Times with counts. Beside `dense` it has only the times whose count was 0 once: they were met all the same.
+    pairs: Vec<(u64, u64)>,
+    /// So many first pairs are of different times, ascending. Those behind are of others, and may be of one time.
+    in_order: usize,
     /// The counts of all times, once more than [`SPARSE`] were met.
     dense: Vec<u64>,
     all: u64,
@@ -192,25 +195,32 @@ impl Timings {
     }
 
     fn count_sparse(&mut self, time: u64, times: u64) -> isize {
-        let bytes = |own: &Timings| (own.counts.capacity() * 20 + own.dense.len() * 8) as isize;
+        if let Ok(place) = self.pairs[..self.in_order].binary_search_by_key(&time, |(time, _)| *time) {
+            self.pairs[place].1 = self.pairs[place].1.wrapping_add(times);
+            return 0;
+        }
+        let bytes = |own: &Timings| (own.pairs.capacity() * 16 + own.dense.len() * 8) as isize;
         let before = bytes(self);
-        let count = self.counts.entry(time).or_default();
-        *count = count.wrapping_add(times);
-        if self.counts.len() > SPARSE && self.dense.is_empty() {
-            self.dense = (0..=LONGEST).map(|time| self.counts.get(&time).copied().unwrap_or(0)).collect();
-            self.counts.retain(|_, count| *count == 0);
-            self.counts.shrink_to_fit();
+        self.pairs.push((time, times));
+        if self.pairs.len() > self.in_order + self.in_order / 4 + WAITING {
+            put_in_order(&mut self.pairs);
+            if self.pairs.len() > SPARSE && self.dense.is_empty() {
+                self.dense = vec![0; LONGEST as usize + 1];
+                self.pairs.iter().for_each(|(time, count)| self.dense[*time as usize] = *count);
+                self.pairs.retain(|(_, count)| *count == 0);
+                self.pairs.shrink_to_fit();
+            }
+            self.in_order = self.pairs.len();
         }
         bytes(self) - before
     }
 
     /// The times that were met with their counts, by ascending time.
     fn ascending(&self) -> Vec<(u64, u64)> {
-        if self.dense.is_empty() {
-            return sorted(&self.counts).into_iter().map(|(time, count)| (*time, *count)).collect();
-        }
-        let all = (0u64..).zip(self.dense.iter().copied());
-        all.filter(|(time, count)| *count > 0 || self.counts.contains_key(time)).collect()
+        let mut pairs = self.pairs.clone();
+        pairs.extend((0u64..).zip(self.dense.iter().copied()).filter(|(_, count)| *count > 0));
+        put_in_order(&mut pairs);
+        pairs
     }
 
     fn rounds(&self) -> bool {
@@ -255,6 +265,18 @@ impl Timings {
             }
         }
     }
+}
+
+/// Sorts pairs of a time and a count, and makes one of those of each time.
+fn put_in_order(pairs: &mut Vec<(u64, u64)>) {
+    // Most are in order already, which this sort makes use of.
+    pairs.sort_by_key(|(time, _)| *time);
+    pairs.dedup_by(|(time, count), (first, sum)| {
+        if time == first {
+            *sum = sum.wrapping_add(*count);
+        }
+        time == first
+    });
 }
 
 impl Group for Timings {

@@ -322,7 +322,7 @@ impl Smallest {
         if self.values.len() >= most.saturating_mul(2) {
             self.values.sort_by(|a, b| a.0.cmp(&b.0));
             grown -= self.values.drain(most..).map(|e| size(&e)).sum::<isize>();
-            self.is_cut = most > 0;
+            self.is_cut = true;
         }
         Ok(grown)
     }

@@ -1,7 +1,7 @@
 //! Quantiles of sketches, whose first parameter says how exact they are: quantileDD and quantileGK.
 
 use super::gk_sketch::Gk;
-use super::groups::{Group, Grouped, Seeded, before_growth, sorted};
+use super::groups::{Group, Grouped, Seeded, before_growth, sorted, tally};
 use super::quantile::{listed_as, result_type};
 use super::sampled::{Spec, is_taken};
 use super::whole::{Number, Word};
@@ -136,25 +136,8 @@ fn gk_type(name: &str, ty: &Type) -> Result<Type> {
 #[derive(Default)]
 struct Dd {
     zeros: u64,
-    above: Counts,
-    below: Counts,
-}
-
-/// Of the bins of one sign.
-type Counts = HashMap<i64, u64, Seeded>;
-
-/// By how many bytes the heap use grew.
-#[inline]
-fn count(bins: &mut Counts, bin: i64, times: u64) -> Result<isize> {
-    const ENTRY: usize = 20;
-    if let Some(own) = bins.get_mut(&bin) {
-        *own = own.wrapping_add(times);
-        return Ok(0);
-    }
-    let before = bins.capacity();
-    before_growth(bins.len(), before, ENTRY)?;
-    bins.insert(bin, times);
-    Ok(((bins.capacity() - before) * ENTRY) as isize)
+    above: HashMap<i64, u64, Seeded>,
+    below: HashMap<i64, u64, Seeded>,
 }
 
 /// Bins of a relative accuracy.
@@ -232,7 +215,7 @@ impl Group for Dd {
             return Ok(0);
         }
         let side = if value > 0.0 { &mut self.above } else { &mut self.below };
-        count(side, bins.of(value.abs())?, 1)
+        tally(side, bins.of(value.abs())?, 1)
     }
     fn save(&self, _: &Self::Spec, out: &mut Vec<u8>) -> Result<()> {
         self.zeros.put(out);
@@ -249,7 +232,7 @@ impl Group for Dd {
         for side in [&mut self.above, &mut self.below] {
             for _ in 0..r.count(16)? {
                 let (bin, times) = <(i64, u64)>::take(&mut r)?;
-                grown += count(side, bin, times)?;
+                grown += tally(side, bin, times)?;
             }
         }
         Ok(grown)

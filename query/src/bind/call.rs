@@ -243,8 +243,8 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
             args = vec![call_named("toNullable", vec![args[0].clone()], context)?, not_nullable(&args[1])];
         }
         "toTime64" | "LpNorm" | "LpDistance" | "LpNormalize" if args.len() > 1 && ends_nullable(&args) => {
-            let mut plain = args.clone();
-            plain.last_mut().into_iter().for_each(|last| *last = not_nullable(last));
+            let (others, last) = args.split_at(args.len() - 1);
+            let plain = others.iter().cloned().chain(last.iter().map(not_nullable)).collect();
             return as_call_of(call(function, plain, context)?, &args, context);
         }
         "arrayResize" => {

@@ -34,6 +34,7 @@ impl<'a> Binder<'a> {
         s.is_named_pair = from.tables().count() == 2
             && !matches!(&from.first.kind, ast::TableExprKind::Function(f) if self.called_view(f).is_none());
         s.joins_several = from.tables().count() > 2;
+        s.prefers_no_table = !from.is_stored && self.forbids("single_join_prefer_left_table");
         self.joined_tables_have_names(from)?;
         if !from.is_stored {
             no_table_is_an_alias(from, &self.env.database)?;

@@ -25,6 +25,9 @@ const OF_FIRST_SIMPLE: &[&str] = &[
     "nullIf", "toNullable",
 ];
 
+/// Of these, those that do not run over the dictionary of a LowCardinality.
+const WITHOUT_DICTIONARY: &[&str] = &["defaultValueOfArgumentType", "firstNonDefault", "toNullable"];
+
 /// Whether the result has the first argument's SimpleAggregateFunction. `alike`: all arguments are of its type.
 fn keeps_simple(function: &Function, args: &[Expr], alike: bool) -> bool {
     match (function.name, args) {
@@ -73,7 +76,7 @@ fn keeps_first(function: &Function, first: &Expr, args: &[Expr]) -> bool {
     let alike = args.iter().all(|a| a.ty.without_simple().unnamed() == plain.unnamed());
     match function.name {
         // The dictionary of the result is made anew.
-        name if matches!(plain, Type::LowCardinality(_)) => name == "defaultValueOfArgumentType",
+        name if matches!(plain, Type::LowCardinality(_)) && !WITHOUT_DICTIONARY.contains(&name) => false,
         "least" | "greatest" if !plain.base().is_number() => true,
         "arrayConcat" => alike,
         "reverse" => !matches!(plain.unnamed(), Type::Tuple(_)),

@@ -151,8 +151,8 @@ impl Binder<'_> {
             }
             _ => None,
         };
-        let each = |e: &ast::Expr| match s.matched.iter().find(|(matcher, _)| std::ptr::eq(*matcher, e)) {
-            Some((_, columns)) => columns.iter().cloned().map(Some).collect(),
+        let each = |e: &ast::Expr| match s.matched_by(e) {
+            Some(columns) => columns.iter().cloned().map(Some).collect(),
             None => vec![name(e)],
         };
         let names: Option<Vec<String>> = f.args.iter().flat_map(each).collect();

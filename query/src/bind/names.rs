@@ -39,8 +39,8 @@ impl Names<'_, '_> {
     /// Whether the name of the source `t` may mean something else. ClickHouse takes the qualifiers of `db.t.x` off one by one, and
     /// stops there.
     fn needs_database(&self, table: Option<&str>, t: usize) -> bool {
-        let is_second = t > 0 || self.scope.sources.len() > 2;
-        table.is_some_and(|table| names_a_value(self.scope, t, table)) || is_second && self.names_another(table, t)
+        table.is_some_and(|table| names_a_value(self.scope, t, table))
+            || !self.scope.is_preferred(t) && self.names_another(table, t)
     }
 
     fn names_another(&self, table: Option<&str>, t: usize) -> bool {
@@ -62,8 +62,7 @@ impl Names<'_, '_> {
 /// Whether the name of the source `t` is also an alias, or a column of another source. The first of two tables goes before the other.
 pub(super) fn names_a_value(scope: &Scope<'_>, t: usize, table: &str) -> bool {
     let has_it = |(o, other): (usize, &super::Source)| o != t && other.columns.iter().any(|c| *c.name == *table);
-    scope.aliases.contains_key(table)
-        || (t > 0 || scope.sources.len() > 2) && scope.sources.iter().enumerate().any(has_it)
+    scope.aliases.contains_key(table) || !scope.is_preferred(t) && scope.sources.iter().enumerate().any(has_it)
 }
 
 /// Whether the names are those of a table's column, of a part of one, or of a Nested.
@@ -78,12 +77,24 @@ fn has(source: &super::Source, names: &[&str]) -> bool {
 }
 
 impl Scope<'_> {
+    /// The names of the columns that an argument such as `*` stood for. The last that was bound at its address is meant: the body of a
+    /// user's function is gone after each call, and another one may come to stand there.
+    pub(super) fn matched_by(&self, argument: &ast::Expr) -> Option<&[String]> {
+        let (_, names) = self.matched.iter().rfind(|(e, _)| std::ptr::eq(*e, argument))?;
+        crate::sql::is_several(argument).then_some(names)
+    }
+
+    /// Whether a name that another source has too means the source `t`, and so needs no table: the first of two does.
+    pub(super) fn is_preferred(&self, t: usize) -> bool {
+        t == 0 && self.sources.len() <= 2 && !self.prefers_no_table
+    }
+
     /// Whether a name of the source `t` that begins with this word keeps its table: ClickHouse asks no further whether an alias or a column of
     /// another table may be meant (`service.team` beside `service.name`). Stored views know their columns without that.
     pub(super) fn begins_like_another(&self, t: usize, word: &str) -> bool {
         let begins = |c: &super::SourceColumn| c.name.split('.').next() == Some(word);
         let has_it = |(o, other): (usize, &super::Source)| o != t && other.columns.iter().any(begins);
-        let is_second = t > 0 || self.sources.len() > 2;
+        let is_second = !self.is_preferred(t);
         !self.is_stored && (self.aliases.contains_key(word) || is_second && self.sources.iter().enumerate().any(has_it))
     }
 }
@@ -132,7 +143,7 @@ impl crate::sql::Namer for Names<'_, '_> {
                     continue;
                 }
                 let others = || self.scope.sources.iter().enumerate().filter(|(o, _)| *o != t);
-                let taken = (t > 0 || self.scope.sources.len() > 2) && others().any(|(_, other)| has(other, rest))
+                let taken = !self.scope.is_preferred(t) && others().any(|(_, other)| has(other, rest))
                     || rest.first().is_some_and(|word| self.scope.begins_like_another(t, word));
                 let rest = rest.join(".");
                 // The table's name may mean both sides of a key of USING.
@@ -159,8 +170,7 @@ impl crate::sql::Namer for Names<'_, '_> {
         crate::sql::Namer::secret(&mut &self.scope.secrets, argument)
     }
     fn columns(&mut self, matcher: &ast::Expr) -> Option<String> {
-        let (_, names) = self.scope.matched.iter().find(|(e, _)| std::ptr::eq(*e, matcher))?;
-        Some(names.join(", "))
+        Some(self.scope.matched_by(matcher)?.join(", "))
     }
     fn value(&mut self, call: &ast::FunctionCall) -> Option<String> {
         if let Some((_, branch)) = self.scope.branches.iter().find(|(c, _)| std::ptr::eq(*c, call)) {

@@ -19,6 +19,8 @@ pub(crate) struct Scope<'q> {
     pub is_named_pair: bool,
     /// It has more than two, so that the first join prefers none of its own for a name either.
     pub joins_several: bool,
+    /// `single_join_prefer_left_table = 0`. Stored views know their columns by the names that they have without it.
+    pub prefers_no_table: bool,
     /// Rows of a block of FROM's first table, where that is a query (see `block_size.rs`).
     pub read_block: Option<usize>,
     /// What the names of USING stand for.
@@ -141,6 +143,7 @@ impl<'q> Scope<'q> {
             sources: Vec::new(),
             is_named_pair: false,
             joins_several: false,
+            prefers_no_table: false,
             merged: HashMap::new(),
             read_block: None,
             changed: HashMap::new(),

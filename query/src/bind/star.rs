@@ -411,7 +411,7 @@ impl<'a> Binder<'a> {
             .any(|(t, source)| t != table && source.columns.iter().any(|c| *c.name == *name));
         let is_hidden = is_hidden || s.items.iter().any(|i| i.alias.as_deref() == Some(name));
         let is_hidden = is_hidden || name.split('.').next().is_some_and(|word| s.begins_like_another(table, word));
-        if merged || !is_hidden && (!shared || table == 0 && s.sources.len() < 3) {
+        if merged || !is_hidden && (!shared || s.is_preferred(table)) {
             return name.to_string();
         }
         let own = |t: &Source| t.alias.clone().or_else(|| t.name.as_ref().map(|(_, n)| n.to_string()));

@@ -68,7 +68,7 @@ pub(super) fn or_null(ty: Type) -> Result<Type> {
 
 /// Refuses NULL and NOT NULL behind a type that is Nullable.
 pub(super) fn says_null_once(c: &ast::ColumnDef, ty: &Type) -> Result<()> {
-    if c.nullable.is_some() && matches!(ty, Type::Nullable(_)) {
+    if c.nullable.is_some() && matches!(ty.unnamed(), Type::Nullable(_)) {
         let text = "Can't use [NOT] NULL modifier with Nullable type.";
         return Err(Error::new(Code::IllegalSyntaxForDataType, text));
     }

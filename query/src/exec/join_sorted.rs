@@ -81,11 +81,11 @@ impl Sorted {
         Ok(())
     }
 
-    /// What it takes, at the time of [`Sorted::close`]: a row's place and head are there once more while they are sorted, and in
-    /// `best` and `heads`.
+    /// What it takes, at the time of [`Sorted::close`]: a row's place is there once more while they are sorted, and in `best`.
     pub(super) fn bytes(&self) -> u64 {
-        let each = size_of::<(u64, Row)>() + size_of::<u64>();
-        self.by.iter().map(|own| (own.kept.size() + own.kept.num_rows() * each) as u64).sum()
+        let heads = self.by.first().filter(|first| first.is_short).map_or(0, |first| first.kept.num_rows());
+        let of = |own: &Compared| own.kept.size() + own.kept.num_rows() * size_of::<Row>();
+        (self.by.iter().map(of).sum::<usize>() + heads * size_of::<u64>()) as u64
     }
 
     /// When all rows have come.
@@ -94,7 +94,7 @@ impl Sorted {
         self.heads.reserve_exact(if first.is_short { first.kept.num_rows() } else { 0 });
         for rows in index.each_key() {
             if first.is_short {
-                rows.sort_by_cached_key(|row| head(first.value(*row)));
+                rows.sort_by_key(|row| head(first.value(*row)));
                 self.heads.extend(rows.iter().map(|row| head(first.value(*row))));
             } else {
                 rows.sort_by_key(|row| first.value(*row));

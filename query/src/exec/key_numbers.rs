@@ -30,7 +30,7 @@ const ROOMY: usize = 4096;
 /// The keys of a batch, as one [`KeyNumbers`] compares them.
 pub(super) struct Hashed {
     values: Values,
-    pub(super) hashes: Vec<u32>,
+    hashes: Vec<u32>,
 }
 
 enum Values {
@@ -239,8 +239,7 @@ impl Groups {
         }
         let (keys, mut groups) = (self.hashed(batch)?, Vec::with_capacity(batch.num_rows()));
         self.numbers.add(&keys, |_| true, |_, number, _| groups.push(number as usize));
-        self.hold(0)?;
-        Ok(groups)
+        self.reserve().map(|()| groups)
     }
     /// The same without new groups: None for the rows that have none.
     pub(super) fn known(&self, batch: &RecordBatch) -> DfResult<Vec<Option<usize>>> {
@@ -250,6 +249,9 @@ impl Groups {
     /// Bytes that somebody keeps for the groups, beyond [`COUNTER`] for each.
     pub(super) fn hold(&mut self, more: u64) -> DfResult<()> {
         self.beside += more;
+        self.reserve()
+    }
+    fn reserve(&mut self) -> DfResult<()> {
         let bytes = self.numbers.bytes() + COUNTER * self.count() as u64 + self.beside;
         self.held.resize(bytes).map_err(|e| to_df(e.into()))
     }
@@ -257,3 +259,27 @@ impl Groups {
 
 /// Bytes of a count in a list that doubles: most who ask for groups keep one for each.
 const COUNTER: u64 = 2 * size_of::<u64>() as u64;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use arrow::array::{BinaryViewArray, Int32Array};
+
+    #[test]
+    fn keys_with_one_hash_keep_their_own_numbers_while_the_table_grows() {
+        let numbers: ArrayRef = Arc::new(Int32Array::from_iter_values(-50..50));
+        let texts: ArrayRef = Arc::new(BinaryViewArray::from_iter_values((0..100u8).map(|i| [i; 20])));
+        for column in [numbers, texts] {
+            let mut table = KeyNumbers::new(vec![column.data_type().clone()], false).unwrap();
+            let mut keys = table.hashed(&[column]).unwrap();
+            // That of the last slot, behind which comes the first.
+            keys.hashes.fill(u32::MAX);
+            for are_new in [true, false] {
+                let mut told = Vec::new();
+                table.add(&keys, |i| i < 90, |i, number, is_new| told.push((i, number, is_new)));
+                assert_eq!(told, (0..90).map(|i| (i as usize, i, are_new)).collect::<Vec<_>>());
+            }
+            assert_eq!(table.find(&keys, 100, |_| true), (0..90).chain([UNKNOWN; 10]).collect::<Vec<_>>());
+        }
+    }
+}

@@ -281,8 +281,8 @@ fn equal_as_numbers(a: &Type, b: &Type) -> bool {
     }
 }
 
-/// Tells whether an item of one column equals one of another, as [`same`] does: numbers and texts without finding their order.
-/// No closure, so that the loops that ask it have these comparisons in them.
+/// Two columns, to ask whether an item of one equals one of the other, as [`same`] does. Numbers and texts are compared right in the
+/// loop that asks, and without finding their order.
 pub(super) enum Sameness<'a> {
     Integers(Cow<'a, [u64]>, Cow<'a, [u64]>),
     Floats(Cow<'a, [f64]>, Cow<'a, [f64]>),

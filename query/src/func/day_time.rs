@@ -49,7 +49,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value as Time64.",
         examples: &["SELECT toTime64('12:34:56.789', 3)"],
         infer: |a| match a.get(1).filter(|precision| precision.ty.is_nullable()) {
-            Some(_) => Err(Error::unsupported("toTime64 whose precision is NULL")),
+            Some(_) => Err(Error::unsupported("toTime64 whose precision is NULL, or Nullable and no constant")),
             None => to_nullable_type(a, "toTime64", time64(a, "toTime64")?),
         },
         eval: |c| to(c, OnError::Fail),

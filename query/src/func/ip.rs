@@ -12,7 +12,6 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 const BASE: Function = Function { family: Family::Ip, arity: (1, 1), ..FUNCTION };
-const MAPPED: [u8; 12] = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff];
 
 pub const FUNCTIONS: &[Function] = &[
     Function {
@@ -159,7 +158,7 @@ pub const FUNCTIONS: &[Function] = &[
             let (t, long, short) = (Texts::of(c, 0)?, vals::<u8>(c, 1)?, vals::<u8>(c, 2)?);
             build(c.rows, |r, out| {
                 let mut address = t.get(r).to_vec();
-                let cut = if address.starts_with(&MAPPED) { short.get(r) } else { long.get(r) };
+                let cut = if address.starts_with(&mapped(0)[..12]) { short.get(r) } else { long.get(r) };
                 let kept = address.len().saturating_sub(usize::from(cut));
                 address.iter_mut().skip(kept).for_each(|b| *b = 0);
                 write_ipv6(&address, out);

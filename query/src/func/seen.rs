@@ -98,7 +98,9 @@ const ENTRY: usize = size_of::<u32>() + 1;
 /// Items after which the query's end is looked at.
 const LOOK: u32 = 8192;
 
-/// Distinct items up to which their keys are kept, and found by a table of bytes: most arrays are short, and it is emptied at once.
+/// Distinct items up to which they are compared with each: most arrays are short, and need no table.
+const HANDFUL: usize = 8;
+/// Those up to which their keys are kept, and found by a table of bytes, which is emptied at once.
 const FEW: usize = SLOTS / 2;
 const SLOTS: usize = 256;
 /// Items for which an emptied table keeps room.
@@ -109,7 +111,7 @@ pub struct Seen<'a> {
     items: &'a Items,
     /// Those met while they are few; then all are in the table.
     few: Vec<(Key<'a>, u32)>,
-    /// Places in `few`, from 1 on, by linear probing; 0 where it is free.
+    /// Of more than a [`HANDFUL`]: places in `few`, from 1 on, by linear probing; 0 where it is free.
     slots: [u8; SLOTS],
     table: HashTable<u32>,
     hasher: DefaultHashBuilder,
@@ -127,8 +129,10 @@ impl<'a> Seen<'a> {
     }
     /// Forgets them. A small table stays for the next ones: to empty a large one would take long each time.
     pub fn clear(&mut self) {
+        if self.len() > HANDFUL {
+            self.slots.fill(0);
+        }
         self.few.clear();
-        self.slots.fill(0);
         if !self.table.is_empty() {
             self.table.clear();
             self.table.shrink_to(KEPT, |_| 0);
@@ -138,23 +142,40 @@ impl<'a> Seen<'a> {
     pub fn len(&self) -> usize {
         self.few.len() + self.table.len()
     }
-    /// The one of the few that has this key, or the slot for it.
     #[inline(always)]
-    fn among_few(&self, key: Key<'_>) -> std::result::Result<u32, u8> {
+    fn among_few(&self, key: Key<'_>) -> Option<u32> {
+        if self.few.len() <= HANDFUL {
+            return self.few.iter().find(|(own, _)| *own == key).map(|(_, item)| *item);
+        }
         let mut slot = key.slot(&self.hasher);
         loop {
-            match self.few.get(usize::from(self.slots[usize::from(slot)]).wrapping_sub(1)) {
-                None => return Err(slot),
-                Some((own, item)) if *own == key => return Ok(*item),
-                Some(_) => slot = slot.wrapping_add(1),
+            match self.few.get(usize::from(self.slots[usize::from(slot)]).wrapping_sub(1))? {
+                (own, item) if *own == key => return Some(*item),
+                _ => slot = slot.wrapping_add(1),
             }
+        }
+    }
+    #[inline(always)]
+    fn push(&mut self, key: Key<'a>, item: u32) {
+        self.few.push((key, item));
+        let without_slot = match self.few.len() {
+            ..=HANDFUL => return,
+            len if len == HANDFUL + 1 => 0..len,
+            len => len - 1..len,
+        };
+        for place in without_slot {
+            let mut slot = self.few[place].0.slot(&self.hasher);
+            while self.slots[usize::from(slot)] != 0 {
+                slot = slot.wrapping_add(1);
+            }
+            self.slots[usize::from(slot)] = place as u8 + 1;
         }
     }
     /// The first item that was met with this key.
     #[inline(always)]
     pub fn find(&self, key: Key<'_>) -> Option<u32> {
         if self.table.is_empty() {
-            return self.among_few(key).ok();
+            return self.among_few(key);
         }
         self.table.find(key.hash(&self.hasher), |item| self.items.key(*item) == key).copied()
     }
@@ -176,14 +197,12 @@ impl<'a> Seen<'a> {
         }
         let key = self.items.key(i);
         if self.table.is_empty() {
-            match self.among_few(key) {
-                Ok(earlier) => return Ok(Some(earlier)),
-                Err(slot) if self.few.len() < FEW => {
-                    self.few.push((key, i));
-                    self.slots[usize::from(slot)] = self.few.len() as u8;
-                    return Ok(None);
-                }
-                Err(_) => {}
+            if let Some(earlier) = self.among_few(key) {
+                return Ok(Some(earlier));
+            }
+            if self.few.len() < FEW {
+                self.push(key, i);
+                return Ok(None);
             }
         }
         self.earlier_in_table(key, i)

@@ -184,6 +184,12 @@ fn window(args: &[Expr], context: &EvalContext, name: &str, part: Option<usize>)
     if !matches!(time.ty.base(), Type::DateTime(_)) {
         return Err(illegal(&time.ty, name));
     }
+    // Of a call with NULL only the type is asked for.
+    let present = |e: &Expr| match (e.as_literal(), &e.ty) {
+        (Some(Value::Null), Type::Interval(_)) => Expr::literal(Value::Int(1), e.ty.clone()),
+        _ => e.clone(),
+    };
+    let (step, size) = (&present(step), &present(size));
     let (hop, whole) = (width(step, name)?, width(size, name)?);
     if step.ty != size.ty {
         let text = format!("Illegal type of window and hop column of function {name}, must be same");
@@ -209,12 +215,6 @@ fn window(args: &[Expr], context: &EvalContext, name: &str, part: Option<usize>)
     match part {
         Some(1) => Ok(start),
         Some(_) => Ok(end),
-        None if start.ty.is_nullable() => {
-            let present = |e: Expr| call_named("assumeNotNull", vec![e], context);
-            let window = call_named("tuple", vec![present(start)?, present(end)?], context)?;
-            let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
-            call_named("if", vec![call_named("isNull", vec![time.clone()], context)?, null, window], context)
-        }
         None => call_named("tuple", vec![start, end], context),
     }
 }

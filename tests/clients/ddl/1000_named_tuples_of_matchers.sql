@@ -19,3 +19,9 @@ SELECT tuple(*) FROM f;
 INSERT INTO f VALUES ('a', 1, 2);
 SELECT toJSONString(tuple(*)), tupleNames(tuple(* EXCEPT k)), toTypeName(tuple(*, k)) FROM f;
 SELECT argMax(tuple(*), t).k AS r FROM f;
+-- Each body has the names of its own matcher.
+CREATE FUNCTION but_first AS (x) -> tuple(* EXCEPT k);
+CREATE FUNCTION but_last AS (x) -> tuple(* EXCEPT v);
+SELECT but_first(1).t AS p, but_last(1).t AS q, toJSONString(but_first(1)) AS r, toJSONString(but_last(1)) AS s FROM f;
+DROP FUNCTION but_first;
+DROP FUNCTION but_last;

@@ -12,3 +12,4 @@ SELECT addInterval(toNullable(INTERVAL 1 DAY), INTERVAL 1 MONTH), addTupleOfInte
 SELECT bitmapToArray(subBitmap(bitmapBuild([1, 2, 3]), nullIf(number, 1), 2)), bitmapToArray(bitmapSubsetLimit(bitmapBuild([1, 2, 3]), 1, nullIf(2, 2))) FROM numbers(3);
 SELECT readWKTRing(toNullable('POLYGON ((0 0, 3 0, 3 3, 0 0))'));
 SELECT readWKTRing(materialize(CAST(NULL AS Nullable(String))));
+SELECT tumbleStart(toDateTime(100000, 'UTC'), INTERVAL (SELECT 1 WHERE 0) DAY) AS a, tumble(toDateTime(number, 'UTC'), INTERVAL (SELECT 1 WHERE 0) HOUR) AS b FROM numbers(1);

@@ -11,3 +11,5 @@ SELECT lower(s), coalesce(s), assumeNotNull(s), least(s), reverse(s), translate(
 -- One that is Nullable already stays as it is.
 SELECT arrayFirstOrNull(y -> 1, [materialize(toIPv6('::1')::SimpleAggregateFunction(any, Nullable(IPv6)))]) AS r;
 SELECT arrayElementOrNull([materialize(1::SimpleAggregateFunction(any, Nullable(Int32)))], 1) AS r;
+SELECT firstNonDefault(s), firstNonDefault(n), toNullable(n), toNullable(s) FROM sm;
+CREATE TABLE twice (s SimpleAggregateFunction(max, Nullable(String)) NULL) ENGINE = Memory;

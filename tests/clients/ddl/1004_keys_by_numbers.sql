@@ -17,3 +17,6 @@ SELECT count(), countIf(n IS NULL) FROM (SELECT if(k = 0, NULL, i8 % 2) AS n FRO
 SELECT arrayUniq(a), cityHash64(arrayDistinct(a), arrayEnumerateUniq(a), arrayEnumerateDense(arrayMap(x -> repeat(toString(x), 7), a)), arrayExcept(a, arraySlice(a, 100)))
 FROM (SELECT arrayMap(x -> x % (number * 16 + 1) * 4294967296, range(300)) AS a FROM numbers(12));
 SELECT k, groupArraySorted(3)(i8), groupArraySorted(40)(toString(i8)), arraySum(groupArray(100)(k)), arraySum(groupArrayArray([i8, -1])) FROM r GROUP BY k ORDER BY k;
+-- Timings of a few times, of some hundred that come again, and of more than are kept as pairs.
+SELECT g, quantilesTiming(0, 0.3, 0.9, 1)(intHash32(number) % [7, 40, 900, 4100, 40000][g + 1]), quantileTimingWeighted(0.5)(intHash32(number) % [7, 40, 900, 4100, 40000][g + 1], number % 3)
+FROM numbers(60000) GROUP BY number % 5 AS g ORDER BY g;

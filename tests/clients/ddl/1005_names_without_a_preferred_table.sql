@@ -1,0 +1,24 @@
+-- Without a preferred table the columns of both are named with theirs.
+CREATE TABLE x (id UInt8, k UInt8, a UInt8) ENGINE=Memory;
+CREATE TABLE y (id UInt8, k UInt8, b UInt8) ENGINE=Memory;
+SET single_join_prefer_left_table=0;
+SELECT p.k, p.a, q.b, q.k, p.id + 1 FROM x p JOIN y q ON p.id=q.id;
+SELECT * FROM x p JOIN y q ON p.id=q.id;
+SELECT p.* FROM x p JOIN y q ON p.id=q.id;
+SELECT * FROM x p JOIN y q USING id;
+SELECT p.id, q.id, id, p.k FROM x p JOIN y q USING id;
+SELECT x.k, y.k FROM x JOIN y ON x.id=y.id;
+SELECT * FROM (SELECT p.k FROM x p JOIN y q ON p.id=q.id);
+SELECT k FROM (SELECT p.k FROM x p JOIN y q ON p.id=q.id);
+INSERT INTO y VALUES (1,2,3);
+CREATE TABLE z (k UInt8, `p.k` UInt8, b UInt8) ENGINE=Memory;
+CREATE VIEW v AS SELECT p.k, q.b FROM x p JOIN y q ON p.id=q.id;
+CREATE MATERIALIZED VIEW mv TO z AS SELECT p.k, q.b FROM x p JOIN y q ON p.id=q.id;
+CREATE MATERIALIZED VIEW mv2 ENGINE=Memory AS SELECT p.k, q.b FROM x p JOIN y q ON p.id=q.id;
+INSERT INTO x VALUES (1,7,8);
+SELECT * FROM v;
+SELECT * FROM z;
+SELECT * FROM mv2;
+CREATE TABLE c ENGINE=Memory AS SELECT p.k, q.b FROM x p JOIN y q ON p.id=q.id;
+SELECT * FROM c;
+SELECT p.k FROM x p JOIN y q ON p.id=q.id SETTINGS single_join_prefer_left_table=0;
