@@ -17,7 +17,7 @@ const NULL_HASH: u128 = 0xc58a_d2da_03d9_a871 | 0x5715_f196_cbea_7a40 << 64;
 const FILLER: u64 = 0xe28d_bde7_fe22_e41c;
 
 const HASH: Function = Function { family: Family::Hash, arity: (1, 1), ..FUNCTION };
-const ANY: Function = Function { arity: (0, usize::MAX), ..HASH };
+const ANY: Function = Function { arity: (0, usize::MAX), never_constant: <[_]>::is_empty, ..HASH };
 
 macro_rules! any {
     ($name:literal, $doc:literal, $ty:expr, $algorithm:ident) => {

@@ -401,10 +401,13 @@ fn bar(call: &Call<'_>) -> Result<ArrayRef> {
         if !(1.0..=1000.0).contains(&width) {
             return Err(Error::new(Code::ArgumentOutOfBound, "Max_width argument must be in [1, 1000]"));
         }
-        if x.is_nan() || x <= min {
+        if x.is_nan() || min.is_nan() || max.is_nan() || x <= min {
             return Ok(());
         }
         let filled = if x >= max { width } else { (x - min) / (max - min) * width };
+        if !filled.is_finite() {
+            return Err(Error::new(Code::BadArguments, "Value of width must not be NaN and Inf"));
+        }
         let eighths = (filled * 8.0) as usize;
         (0..eighths / 8).for_each(|_| out.extend_from_slice("█".as_bytes()));
         if let Some(part) = ["", "▏", "▎", "▍", "▌", "▋", "▊", "▉"].get(eighths % 8) {
