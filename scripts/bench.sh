@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# make bench: see benches/run.py; `scripts/bench.sh wire`, `functions`, `planning`, `shapes`, `builds`, `ttl`: the script of that name in benches/. Needs the release build and the Python environment (make deps).
+# make bench: see benches/run.py; `scripts/bench.sh wire`, `functions`, `planning`, `shapes`, `examples`, `builds`, `ttl`: the script of that name in benches/. Needs the release build and the Python environment (make deps).
 set -euo pipefail
 cd "$(dirname "$0")/.."
 TARGET=$(realpath -m "${CARGO_TARGET_DIR:-target}")
@@ -8,6 +8,6 @@ export CARGO_TARGET_DIR=$TARGET PYTHONDONTWRITEBYTECODE=1
 . "$TARGET/tools/env.sh"
 [ -n "$OLLY_PYTHON" ] || { echo "the bench needs the Python environment; make deps could not make it"; exit 1; }
 case ${1:-} in
-wire | functions | planning | shapes | builds | ttl) exec "$OLLY_PYTHON" "benches/$1.py" "${@:2}" ;;
+wire | functions | planning | shapes | examples | builds | ttl) exec "$OLLY_PYTHON" "benches/$1.py" "${@:2}" ;;
 esac
 exec "$OLLY_PYTHON" benches/run.py "$@"
