@@ -3,7 +3,9 @@
 use super::case::branches;
 use super::hints::hint;
 use crate::expr::{Expr, ExprKind, eval};
-use crate::func::{Arg, Column, EvalContext, Family, Function, LowCardinality, Nulls, PlainResult, registry};
+use crate::func::{
+    Arg, Column, EvalContext, Family, Function, LowCardinality, NullableParameter, Nulls, PlainResult, registry,
+};
 use olly_types::batch::value_bytes;
 use olly_types::ty::{FIRST_DAY_OF_TABLE, LAST_DAY_OF_TABLE};
 use olly_types::value::value_at;
@@ -154,6 +156,9 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
     {
         args = args.into_iter().map(|a| address_number(a, context)).collect::<Result<_>>()?;
     }
+    if let Some(e) = without_nullable_parameter(function, &args, context)? {
+        return Ok(e);
+    }
     match function.name {
         "and" | "or" => args = args.into_iter().map(super::in_set::plain_membership).collect(),
         // Its answer is no constant itself.
@@ -237,15 +242,6 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
             for arg in args.iter_mut().filter(|a| a.ty.base().is_wide() && (one || !a.ty.base().is_wide_integer())) {
                 *arg = call_named("toFloat64", vec![arg.clone()], context)?;
             }
-        }
-        "toDecimal32" | "toDecimal64" | "toDecimal128" | "toDecimal256" if args.len() == 2 && ends_nullable(&args) => {
-            // So a text that is no number gives NULL too.
-            args = vec![call_named("toNullable", vec![args[0].clone()], context)?, not_nullable(&args[1])];
-        }
-        "toTime64" | "LpNorm" | "LpDistance" | "LpNormalize" if args.len() > 1 && ends_nullable(&args) => {
-            let (others, last) = args.split_at(args.len() - 1);
-            let plain = others.iter().cloned().chain(last.iter().map(not_nullable)).collect();
-            return as_call_of(call(function, plain, context)?, &args, context);
         }
         "arrayResize" => {
             for size in args.iter_mut().skip(1).take(1).filter(|size| size.ty.decimal_digits().is_some()) {
@@ -341,14 +337,24 @@ fn plain_inside(e: Expr, context: &EvalContext) -> Result<Expr> {
     if plain == *e.ty.without_low_cardinality() { Ok(e) } else { coerce(e, &plain, context) }
 }
 
-/// Whether the last argument is a constant that might have been NULL, as a scalar subquery is.
-fn ends_nullable(args: &[Expr]) -> bool {
-    args.last().is_some_and(|e| e.ty.is_nullable() && e.as_literal().is_some_and(|value| *value != Value::Null))
-}
-
-/// Such a constant in its type without NULL.
-fn not_nullable(constant: &Expr) -> Expr {
-    Expr { ty: constant.ty.base().clone(), ..constant.clone() }
+/// The call as [`Function::nullable_parameter`] has it, where that has anything to say.
+fn without_nullable_parameter(
+    function: &'static Function,
+    args: &[Expr],
+    context: &EvalContext,
+) -> Result<Option<Expr>> {
+    let [_, .., last] = args else { return Ok(None) };
+    let might_be_null = last.ty.is_nullable() && last.as_literal().is_some_and(|value| *value != Value::Null);
+    if function.nullable_parameter == NullableParameter::Given || !might_be_null {
+        return Ok(None);
+    }
+    let mut given = args.to_vec();
+    given[args.len() - 1].ty = last.ty.base().clone();
+    if function.nullable_parameter == NullableParameter::ToResult {
+        return as_call_of(call(function, given, context)?, args, context).map(Some);
+    }
+    given[0] = call_named("toNullable", vec![args[0].clone()], context)?;
+    call(function, given, context).map(Some)
 }
 
 fn seeks_enum_in_texts(args: &[Expr]) -> bool {

@@ -19,7 +19,7 @@ pub(crate) struct Scope<'q> {
     pub is_named_pair: bool,
     /// It has more than two, so that the first join prefers none of its own for a name either.
     pub joins_several: bool,
-    /// `single_join_prefer_left_table = 0`. Stored views know their columns by the names that they have without it.
+    /// `single_join_prefer_left_table = 0`. Never in a stored text: a view keeps the names that it was made with.
     pub prefers_no_table: bool,
     /// Rows of a block of FROM's first table, where that is a query (see `block_size.rs`).
     pub read_block: Option<usize>,
@@ -62,7 +62,7 @@ pub(crate) struct Scope<'q> {
     pub exists: Vec<(*const ast::Query, bool)>,
     /// Sets of the queries behind IN, by what these mean and how they are asked (see `in_set/asked.rs`).
     pub members: HashMap<(u128, Members), Vec<Asked>>,
-    /// Matchers (`*`) that were arguments, each with the names of its columns.
+    /// Matchers (`*`) that were arguments, each with the names of its columns: a result's column is named later, by its text alone.
     pub matched: Vec<(*const ast::Expr, Vec<String>)>,
     /// Calls of `if` that one of their branches stands for, by its place.
     pub branches: Vec<(*const ast::FunctionCall, usize)>,

@@ -1,34 +1,74 @@
 //! Partners by order among the rows that a join keeps of one key: the closest by an inequality (ASOF), and those that two
 //! inequalities leave (`a.time BETWEEN b.start AND b.end`).
 //!
-//! Invariant: values are compared as bytes, in the direction in which those that meet an inequality are the lesser ones.
+//! Invariant: values are compared as words or as bytes, in the direction in which those that meet an inequality are the lesser ones.
 
 use super::join_index::{Index, Row};
+use super::sort::words;
 use crate::plan::{Comparison, Inequality};
-use arrow::array::RecordBatch;
+use arrow::array::{ArrayRef, RecordBatch};
 use arrow::compute::SortOptions;
-use arrow::row::{Row as Bytes, RowConverter, Rows, SortField};
+use arrow::row::{RowConverter, Rows, SortField};
 use datafusion::common::Result as DfResult;
 use std::ops::Range;
+
+/// The values of one side: of integers and floats a word each, of other types Arrow's rows.
+#[derive(Default)]
+pub(super) struct Values {
+    words: Vec<u64>,
+    bytes: Option<Rows>,
+}
+
+/// One of [`Values`].
+type Value<'a> = (u64, &'a [u8]);
+
+impl Values {
+    #[inline]
+    fn at(&self, i: usize) -> Value<'_> {
+        match &self.bytes {
+            None => (self.words[i], &[]),
+            Some(rows) => (0, rows.row(i).data()),
+        }
+    }
+
+    fn len(&self) -> usize {
+        self.bytes.as_ref().map_or(self.words.len(), Rows::num_rows)
+    }
+
+    fn size(&self) -> usize {
+        self.bytes.as_ref().map_or(self.words.capacity() * size_of::<u64>(), Rows::size)
+    }
+}
 
 /// An inequality between columns, by their places.
 struct Compared {
     of: Inequality<usize>,
-    converter: RowConverter,
+    /// None for words.
+    converter: Option<RowConverter>,
     /// The right side's values.
-    kept: Rows,
-    /// Whether the [`head`] of a value is all of it.
-    is_short: bool,
+    kept: Values,
 }
 
 impl Compared {
-    fn value(&self, row: Row) -> Bytes<'_> {
+    fn append(&self, values: &mut Values, column: &ArrayRef) -> DfResult<()> {
+        match &self.converter {
+            None => values.words.extend(words(column, self.of.order.is_less())?),
+            Some(converter) => {
+                let rows = values.bytes.get_or_insert_with(|| converter.empty_rows(0, 0));
+                converter.append(rows, std::slice::from_ref(column))?;
+            }
+        }
+        Ok(())
+    }
+
+    #[inline]
+    fn value(&self, row: Row) -> Value<'_> {
         // The first row is the one without values, which no key has.
-        self.kept.row(row as usize - 1)
+        self.kept.at(row as usize - 1)
     }
 
     /// Whether a kept row meets the inequality with this value of the left.
-    fn is_met(&self, row: Row, own: Bytes<'_>) -> bool {
+    fn is_met(&self, row: Row, own: Value<'_>) -> bool {
         self.allows(self.value(row), own)
     }
 
@@ -41,22 +81,13 @@ impl Compared {
     }
 }
 
-/// The first eight bytes of a value, behind the one that tells it from NULL: all of most numbers and times.
-fn head(value: Bytes<'_>) -> u64 {
-    let own = value.data().get(1..).unwrap_or_default();
-    match own.first_chunk() {
-        Some(bytes) => u64::from_be_bytes(*bytes),
-        None => own.iter().fold(0, |head, byte| head << 8 | u64::from(*byte)),
-    }
-}
-
 /// The inequalities of an alternative: none, one or two. The rows of each key are sorted by the first.
 pub(super) struct Sorted {
     by: Vec<Compared>,
     /// Of two, for each place in the index: the row up to there, of the same key, that meets the second one most easily.
     best: Vec<Row>,
-    /// Where the values of the first are short, those of each place in the index: a search reads nothing else.
-    heads: Vec<u64>,
+    /// Where the values of the first are words, that of each place in the index: a search reads nothing else.
+    words: Vec<u64>,
 }
 
 impl Sorted {
@@ -65,37 +96,40 @@ impl Sorted {
         let compared = |of: &Inequality<usize>| {
             let options = SortOptions::default().with_descending(of.order.is_less());
             let ty = right.column(of.right).data_type();
-            let converter = RowConverter::new(vec![SortField::new_with_options(ty.clone(), options)])?;
-            let is_short = ty.primitive_width().is_some_and(|bytes| bytes <= size_of::<u64>());
-            Ok(Compared { of: of.clone(), kept: converter.empty_rows(0, 0), converter, is_short })
+            let is_word = ty.is_integer() || ty.is_floating();
+            let converter =
+                (!is_word).then(|| RowConverter::new(vec![SortField::new_with_options(ty.clone(), options)]));
+            Ok(Compared { of: of.clone(), converter: converter.transpose()?, kept: Values::default() })
         };
         let by = inequalities.iter().map(compared).collect::<DfResult<_>>()?;
-        Ok(Sorted { by, best: Vec::new(), heads: Vec::new() })
+        Ok(Sorted { by, best: Vec::new(), words: Vec::new() })
     }
 
     /// Notes the next batch of kept rows.
     pub(super) fn add(&mut self, batch: &RecordBatch) -> DfResult<()> {
-        for Compared { of, converter, kept, .. } in &mut self.by {
-            converter.append(kept, &batch.columns()[of.right..=of.right])?;
+        for own in &mut self.by {
+            let mut kept = std::mem::take(&mut own.kept);
+            own.append(&mut kept, batch.column(own.of.right))?;
+            own.kept = kept;
         }
         Ok(())
     }
 
     /// What it takes, at the time of [`Sorted::close`]: a row's place is there once more while they are sorted, and in `best`.
     pub(super) fn bytes(&self) -> u64 {
-        let heads = self.by.first().filter(|first| first.is_short).map_or(0, |first| first.kept.num_rows());
-        let of = |own: &Compared| own.kept.size() + own.kept.num_rows() * size_of::<Row>();
-        (self.by.iter().map(of).sum::<usize>() + heads * size_of::<u64>()) as u64
+        let words = self.by.first().map_or(0, |first| size_of_val(&first.kept.words[..]));
+        let of = |own: &Compared| own.kept.size() + own.kept.len() * size_of::<Row>();
+        (self.by.iter().map(of).sum::<usize>() + words) as u64
     }
 
     /// When all rows have come.
     pub(super) fn close(&mut self, index: &mut Index) {
         let Some(first) = self.by.first() else { return };
-        self.heads.reserve_exact(if first.is_short { first.kept.num_rows() } else { 0 });
+        self.words.reserve_exact(first.kept.words.len());
         for rows in index.each_key() {
-            if first.is_short {
-                rows.sort_by_key(|row| head(first.value(*row)));
-                self.heads.extend(rows.iter().map(|row| head(first.value(*row))));
+            if first.converter.is_none() {
+                rows.sort_by_key(|row| first.value(*row).0);
+                self.words.extend(rows.iter().map(|row| first.value(*row).0));
             } else {
                 rows.sort_by_key(|row| first.value(*row));
             }
@@ -108,36 +142,39 @@ impl Sorted {
     }
 
     /// What a batch of the left compares.
-    pub(super) fn sought(&self, left: &RecordBatch) -> DfResult<Vec<Rows>> {
-        let of = |own: &Compared| Ok(own.converter.convert_columns(&left.columns()[own.of.left..=own.of.left])?);
+    pub(super) fn sought(&self, left: &RecordBatch) -> DfResult<Vec<Values>> {
+        let of = |own: &Compared| {
+            let mut values = Values::default();
+            own.append(&mut values, left.column(own.of.left)).map(|()| values)
+        };
         self.by.iter().map(of).collect()
     }
 
     /// Of the rows of a key, at these places of the index, the candidates for row `i` of what is sought. By one inequality that is
     /// the closest, of equal ones the first. By two they are those from the first that meets the second to the last that meets the
     /// first: behind a range that is much longer than the others come rows that are no partners.
-    pub(super) fn among<'r>(&self, index: &'r Index, places: Range<usize>, sought: &[Rows], i: usize) -> &'r [Row] {
+    pub(super) fn among<'r>(&self, index: &'r Index, places: Range<usize>, sought: &[Values], i: usize) -> &'r [Row] {
         let rows = index.rows(places.clone());
         let Some(first) = self.by.first() else { return rows };
-        let (own, heads) = (sought[0].row(i), self.heads.get(places.clone()).filter(|_| first.is_short));
-        let met = match heads.map(|heads| (heads, head(own))) {
-            Some((heads, own)) => heads.partition_point(|kept| first.allows(*kept, own)),
+        let (own, words) = (sought[0].at(i), self.words.get(places.clone()).filter(|_| first.converter.is_none()));
+        let met = match words {
+            Some(words) => words.partition_point(|kept| first.allows(*kept, own.0)),
             None => rows.partition_point(|row| first.is_met(*row, own)),
         };
         let rows = &rows[..met];
         match (self.by.get(1), rows.last()) {
             (_, None) => rows,
             (None, Some(last)) => {
-                let earliest = match heads.map(|heads| &heads[..met]) {
+                let earliest = match words.map(|words| &words[..met]) {
                     Some([.., before, last]) if before < last => met - 1,
-                    Some(heads) => heads.partition_point(|kept| *kept < heads[met - 1]),
+                    Some(words) => words.partition_point(|kept| *kept < words[met - 1]),
                     None => rows.partition_point(|row| first.value(*row) < first.value(*last)),
                 };
                 &rows[earliest..=earliest]
             }
             (Some(second), _) => {
                 let best = &self.best[places][..rows.len()];
-                &rows[best.partition_point(|row| !second.is_met(*row, sought[1].row(i)))..]
+                &rows[best.partition_point(|row| !second.is_met(*row, sought[1].at(i)))..]
             }
         }
     }

@@ -6,7 +6,7 @@
 use super::QueryEnv;
 use super::held::shortened;
 use super::join_index::{Index, Row};
-use super::join_sorted::Sorted;
+use super::join_sorted::{Sorted, Values};
 use super::own::owned;
 use crate::agg::combinator::truth;
 use crate::expr::metered::take;
@@ -18,7 +18,6 @@ use arrow::array::{Array, ArrayRef, BooleanArray, RecordBatch, RecordBatchOption
 use arrow::buffer::BooleanBuffer;
 use arrow::compute::filter_record_batch;
 use arrow::datatypes::{Schema, SchemaRef};
-use arrow::row::Rows;
 use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
 use futures::StreamExt;
@@ -108,7 +107,7 @@ struct Keys {
     /// As the index has them.
     numbers: Vec<u32>,
     /// What it compares.
-    sought: Vec<Rows>,
+    sought: Vec<Values>,
 }
 
 /// Places in [`Lookup::on`].

@@ -122,6 +122,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| decimal_type(a, 9),
         eval: |c| to(c, OnError::Fail),
         nulls: Nulls::Own,
+        nullable_parameter: super::NullableParameter::ToValue,
         ..BASE
     },
     Function {
@@ -133,6 +134,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| decimal_type(a, 18),
         eval: |c| to(c, OnError::Fail),
         nulls: Nulls::Own,
+        nullable_parameter: super::NullableParameter::ToValue,
         ..BASE
     },
     Function {
@@ -144,6 +146,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| decimal_type(a, 38),
         eval: |c| to(c, OnError::Fail),
         nulls: Nulls::Own,
+        nullable_parameter: super::NullableParameter::ToValue,
         ..BASE
     },
     Function {
@@ -155,6 +158,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| decimal_type(a, 76),
         eval: |c| to(c, OnError::Fail),
         nulls: Nulls::Own,
+        nullable_parameter: super::NullableParameter::ToValue,
         ..BASE
     },
 ];

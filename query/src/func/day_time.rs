@@ -52,6 +52,7 @@ pub const FUNCTIONS: &[Function] = &[
             Some(_) => Err(Error::unsupported("toTime64 whose precision is NULL, or Nullable and no constant")),
             None => to_nullable_type(a, "toTime64", time64(a, "toTime64")?),
         },
+        nullable_parameter: super::NullableParameter::ToResult,
         eval: |c| to(c, OnError::Fail),
         nulls: Nulls::Own,
         ..BASE

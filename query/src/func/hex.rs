@@ -54,13 +54,18 @@ fn hex_type(args: &[Arg]) -> Result<Type> {
     if fine { Ok(Type::String) } else { Err(illegal(ty, "hex")) }
 }
 
+/// The two hexadecimal digits of a byte, in capitals.
+#[inline]
+pub(super) fn digits_of(byte: u8) -> [u8; 2] {
+    [byte >> 4, byte & 15].map(|half| b"0123456789ABCDEF"[usize::from(half)])
+}
+
 /// Two digits for each byte.
 fn put(bytes: &[u8], out: &mut Vec<u8>) {
-    const DIGITS: &[u8; 16] = b"0123456789ABCDEF";
     let start = out.len();
     out.resize(start + 2 * bytes.len(), 0);
     for (pair, b) in out[start..].as_chunks_mut::<2>().0.iter_mut().zip(bytes) {
-        *pair = [DIGITS[usize::from(b >> 4)], DIGITS[usize::from(b & 15)]];
+        *pair = digits_of(*b);
     }
 }
 

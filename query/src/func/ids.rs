@@ -98,9 +98,9 @@ pub const FUNCTIONS: &[Function] = &[
         eval: |c| {
             let numbers = vals::<u64>(c, 0)?;
             build(c.rows, |row, out| {
-                let digit = |half: u8| b"0123456789ABCDEF"[usize::from(half & 15)];
                 let [_, _, bytes @ ..] = numbers.get(row).to_be_bytes();
-                out.extend_from_slice(&bytes.map(|byte| [b':', digit(byte >> 4), digit(byte)]).as_flattened()[1..]);
+                let parts = bytes.map(super::hex::digits_of).map(|[high, low]| [b':', high, low]);
+                out.extend_from_slice(&parts.as_flattened()[1..]);
                 Ok(())
             })
         },

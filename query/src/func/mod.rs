@@ -250,6 +250,17 @@ pub enum Nulls {
     Own,
 }
 
+/// What happens when the last of several arguments, which must be a constant, is of a Nullable type, as a scalar subquery is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NullableParameter {
+    /// It is an argument like others.
+    Given,
+    /// The function gets it without Nullable, and the result is made Nullable.
+    ToResult,
+    /// The same, but the first argument is made Nullable: so a text that cannot be converted gives NULL too.
+    ToValue,
+}
+
 /// What happens when an argument is LowCardinality.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LowCardinality {
@@ -366,6 +377,7 @@ pub struct Function {
     /// It has a type of its own for an item of `[]`. What other functions make of one is of its type, `Nothing`.
     pub sees_nothing: bool,
     pub nulls: Nulls,
+    pub nullable_parameter: NullableParameter,
     pub low_cardinality: LowCardinality,
     /// It is given arrays, tuples and maps without LowCardinality in them. Other functions deal with that, and some are faster by it.
     pub plain_inside: bool,
@@ -418,6 +430,7 @@ pub const FUNCTION: Function = Function {
     of_type_alone: false,
     sees_nothing: false,
     nulls: Nulls::Propagate,
+    nullable_parameter: NullableParameter::Given,
     low_cardinality: LowCardinality::Dictionary,
     plain_inside: false,
     plain_result: PlainResult::ByFamily,

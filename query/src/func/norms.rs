@@ -5,7 +5,7 @@ use super::array::{BASE, bounds, flat, item, list_of, lists, same_lengths};
 use super::composed::{evaluate, type_of};
 use super::num::*;
 use super::real::Real;
-use super::{Arg, Call, EvalContext, Function};
+use super::{Arg, Call, EvalContext, Function, NullableParameter};
 use crate::bind::{call_named, elements};
 use crate::expr::Expr;
 use crate::typing::common_type;
@@ -23,6 +23,13 @@ enum Norm {
     Lp,
 }
 
+/// The usual values of a declaration with this norm.
+const fn of_vectors(norm: Norm) -> Function {
+    let nullable_parameter =
+        if matches!(norm, Norm::Lp) { NullableParameter::ToResult } else { NullableParameter::Given };
+    Function { nullable_parameter, ..VECTORS }
+}
+
 const VECTORS: Function = Function { plain_inside: true, ..BASE };
 
 macro_rules! norm {
@@ -38,7 +45,7 @@ macro_rules! norm {
                 examples: &[concat!("SELECT ", $name, "([3, 4]", $three, ")")],
                 infer: |a| norm_type(a, Norm::$norm, $name),
                 eval: |c| norm(c, Norm::$norm, $name),
-                ..VECTORS
+                ..of_vectors(Norm::$norm)
             },
             Function {
                 name: $distance,
@@ -50,7 +57,7 @@ macro_rules! norm {
                 examples: &[concat!("SELECT ", $distance, "([1, 2], [4, 6]", $three, ")")],
                 infer: |a| distance_type(a, Norm::$norm, $distance),
                 eval: |c| distance(c, Norm::$norm, $distance),
-                ..VECTORS
+                ..of_vectors(Norm::$norm)
             },
         ]
     };
@@ -69,7 +76,7 @@ macro_rules! normalize {
                 _ => type_of(a, |a, c| normalized(a, Norm::$norm, c)),
             },
             eval: |c| normalize(c, Norm::$norm, $name),
-            ..VECTORS
+            ..of_vectors(Norm::$norm)
         }
     };
 }

@@ -323,12 +323,14 @@ fn decode(mut s: &[u8], form: bool, out: &mut Vec<u8>) {
     out.extend_from_slice(s);
 }
 fn encode(s: &[u8], form: bool, out: &mut Vec<u8>) {
-    const HEX: &[u8; 16] = b"0123456789ABCDEF";
     for b in s {
         match b {
             b' ' if form => out.push(b'+'),
             b if b.is_ascii_alphanumeric() || b"-_.~".contains(b) => out.push(*b),
-            b => out.extend([b'%', HEX[usize::from(b >> 4)], HEX[usize::from(b & 15)]]),
+            b => {
+                let [high, low] = super::hex::digits_of(*b);
+                out.extend([b'%', high, low]);
+            }
         }
     }
 }

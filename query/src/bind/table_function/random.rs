@@ -54,24 +54,24 @@ impl Binder<'_> {
 /// Fits random rows to the query that has them in its FROM, as ClickHouse does, whose values depend on that: columns are drawn in
 /// the order in which the `list` and then the other clauses name them, and no more rows at once than the `limit` takes.
 pub(in crate::bind) fn fit_to_reader(mut plan: &mut Plan, list: &[(Col, Expr)], mut limit: Option<usize>) {
-    if !reads_random(plan) {
-        return;
-    }
-    let mut read: Vec<ColId> = Vec::new();
-    let mut note = |e: &Expr| e.visit(&mut |part| read.extend(part.as_column()));
-    list.iter().for_each(|(_, e)| note(e));
+    // Every query comes here, so expressions are looked into only when random rows are found.
+    let mut readers: Vec<&Expr> = Vec::new();
     loop {
         match plan {
             Plan::Filter { input, predicate } => {
-                note(predicate);
                 limit = limit.filter(|_| predicate.as_literal().is_some());
+                readers.push(predicate);
                 plan = input;
             }
             Plan::ArrayJoin { input, arrays: exprs, .. } | Plan::Extend { input, exprs } => {
-                exprs.iter().for_each(|(_, e)| note(e));
+                readers.extend(exprs.iter().map(|(_, e)| e));
                 (plan, limit) = (input, None);
             }
             Plan::Random { rows, .. } => {
+                let mut read: Vec<ColId> = Vec::new();
+                for e in list.iter().map(|(_, e)| e).chain(readers) {
+                    e.visit(&mut |part| read.extend(part.as_column()));
+                }
                 let place = |c: &RandomColumn| read.iter().position(|id| *id == c.column.id).unwrap_or(usize::MAX);
                 rows.columns.sort_by_cached_key(place);
                 rows.limit = limit.map(|rows| rows as u64);
@@ -79,14 +79,6 @@ pub(in crate::bind) fn fit_to_reader(mut plan: &mut Plan, list: &[(Col, Expr)], 
             }
             _ => return,
         }
-    }
-}
-
-/// Whether [`fit_to_reader`] would come to random rows. It is asked for every query, so it looks no further than that does.
-fn reads_random(plan: &Plan) -> bool {
-    match plan {
-        Plan::Filter { input, .. } | Plan::ArrayJoin { input, .. } | Plan::Extend { input, .. } => reads_random(input),
-        other => other.is_random(),
     }
 }
 
