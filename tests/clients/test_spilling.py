@@ -16,6 +16,9 @@ TABLES = [
     # The 3,000 rows with the least `k` have 40 KB each.
     """CREATE TABLE spilling.skewed ENGINE = ReplacingMergeTree PARTITION BY n % 4 ORDER BY n AS
        SELECT number AS n, cityHash64(n) % 100000 AS k, repeat(toString(n + 1000000), if(k < 1500, 5700, 1)) AS v FROM numbers(200000) SETTINGS max_block_size = 8000""",
+    # No merge folds the rows of a key, which are in several partitions.
+    """CREATE TABLE spilling.versions ENGINE = ReplacingMergeTree(r) PARTITION BY n % 3 ORDER BY k AS
+       SELECT n, r, toString(n % 400000) AS k, repeat(k, 10) AS v FROM spilling.t WHERE n < 900000""",
 ]
 KEYS = [
     "toInt8(r)", "toInt64(intHash64(n))", "toFloat32(toInt8(r) / (n % 5))", "nullIf(r % 9, 3)", "toDecimal128(toInt16(r), 2)", "toInt256(toInt8(r))",
@@ -111,6 +114,13 @@ def test_a_sort_that_brings_its_wide_rows_together(ours, theirs, rows, threads, 
     # Without a LIMIT ClickHouse may leave the sort of a subquery out.
     is_equal = spilled(ours, sql, max_threads=threads, max_memory_usage=mib * MIB) == theirs(rows.replace("n, v", "n, cityHash64(v)"))
     assert is_equal
+
+
+@pytest.mark.parametrize("threads, mib", [(2, 48), (8, 100)])
+def test_final_sorts_the_rows_that_it_cannot_keep(ours, theirs, threads, mib):
+    sql = "SELECT count(), sum(cityHash64(*)) FROM spilling.versions FINAL"
+    assert ours(sql, max_threads=threads, **NO_DISK) == theirs(sql)
+    assert spilled(ours, sql, max_threads=threads, max_memory_usage=mib * MIB) == theirs(sql)
 
 
 @pytest.mark.parametrize("threads, mib", [(8, 128), (8, 256), (16, 512)])

@@ -174,7 +174,7 @@ impl ExecutionPlan for FirstRowsExec {
                     break kept.overflowing(rows, share / 4);
                 }
             };
-            Ok(sort.sorted(unsorted, Some(wanted.rows), &context)?.boxed())
+            Ok(sort.sorted(unsorted, Some(wanted.rows), context.runtime_env())?.boxed())
         });
         Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), first.try_flatten())))
     }

@@ -7,15 +7,19 @@ use super::gather::Keys;
 use super::held::held_bytes;
 use super::node::only;
 use super::rows::RowOperator;
+use super::sort::{Latest, SPILLS_FROM, Sort, latest};
 use crate::expr::metered;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayRef, AsArray, RecordBatch, RecordBatchOptions};
 use arrow::datatypes::Int8Type;
 use datafusion::common::{DataFusionError, Result as DfResult};
+use datafusion::physical_expr::expressions::Column;
+use datafusion::physical_expr::{LexOrdering, PhysicalSortExpr};
 use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
-use futures::StreamExt;
+use futures::{StreamExt, TryStreamExt};
 use olly_types::budget::Reservation;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Which rows of a key stay.
@@ -92,6 +96,57 @@ impl RowOperator for FoldRows {
             }
         });
         Ok(Box::pin(RecordBatchStreamAdapter::new(schema, folded)))
+    }
+}
+
+/// [`Stay::Last`] of rows that are not sorted, for a reader that does not see their order.
+#[derive(Debug)]
+pub struct LatestRows {
+    /// How many of the node's columns are the key. Of two rows the later one has the greater of the others.
+    pub keys: usize,
+    /// Columns that are equal in all rows of a key.
+    pub constant: Vec<String>,
+}
+
+impl RowOperator for LatestRows {
+    fn name(&self) -> &'static str {
+        "LatestRowsExec"
+    }
+    fn prunable(&self) -> bool {
+        true
+    }
+    fn deciding(&self) -> &[String] {
+        &self.constant
+    }
+    fn run(
+        self: Arc<Self>,
+        inputs: Vec<SendableRecordBatchStream>,
+        keys: &[Vec<usize>],
+        env: &Arc<QueryEnv>,
+    ) -> DfResult<SendableRecordBatchStream> {
+        let (input, places) = (only(inputs, "FINAL")?, keys.first().cloned().unwrap_or_default());
+        let schema = input.schema();
+        let by =
+            |place: &usize| PhysicalSortExpr::new_default(Arc::new(Column::new(schema.field(*place).name(), *place)));
+        let Some(order) = LexOrdering::new(places.iter().map(by)) else {
+            return Err(DataFusionError::Internal("FINAL without an order of rows".into()));
+        };
+        let key: Vec<usize> = places.into_iter().take(self.keys).collect();
+        let sort = Sort::new(Arc::clone(&schema), &order, 1, SPILLS_FROM, env)?;
+        let env = Arc::clone(env);
+        let rows = async move {
+            // An ordering has each column once.
+            let distinct = key.iter().collect::<BTreeSet<_>>().len();
+            match latest(&sort, input.boxed(), distinct).await? {
+                Latest::Found(rows) => Ok(sort.blocks(rows)),
+                Latest::Among(rows) => {
+                    let sorted = sort.sorted(rows, None, super::run::runtime(&env, 1).map_err(to_df)?)?;
+                    let fold = FoldRows { stay: Stay::Last, keys: key.len(), constant: Vec::new() };
+                    Arc::new(fold).run(vec![sorted], &[key], &env)
+                }
+            }
+        };
+        Ok(Box::pin(RecordBatchStreamAdapter::new(schema, futures::stream::once(rows).try_flatten())))
     }
 }
 

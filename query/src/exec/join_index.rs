@@ -1,6 +1,7 @@
 //! The rows of a join's kept side by their keys, in the order in which partners are looked for among them.
 
-use super::key_numbers::{Hashed, KeyNumbers, UNKNOWN};
+use super::key_numbers::{Hashed, KeyNumbers};
+use super::slots::UNKNOWN;
 use arrow::array::ArrayRef;
 use arrow::datatypes::DataType;
 use arrow::error::ArrowError;

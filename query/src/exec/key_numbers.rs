@@ -1,10 +1,8 @@
 //! Numbers for the keys of rows, from 0 on in the order in which they come: for joins, LIMIT BY, INTERSECT and their like. Nothing is
 //! allocated for a single key.
-//!
-//! A large table is in no cache, and to wait for it key after key is most of what these take. So the table is our own, and the
-//! slots of some keys are read ahead, which the processor does many at a time.
 
 use super::QueryEnv;
+use super::slots::{AHEAD, Slots, UNKNOWN, short_hash};
 use crate::func::num::bits;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayRef, RecordBatch};
@@ -18,15 +16,6 @@ use olly_types::{Code, Error};
 use std::hash::{BuildHasher, Hash};
 use std::sync::Arc;
 
-/// The number of a key that has not come.
-pub(super) const UNKNOWN: u32 = u32::MAX;
-
-/// Keys whose slots are read ahead together. Of a whole batch the first would have left the nearest caches when their turn comes.
-const AHEAD: usize = 64;
-
-/// A table of fewer slots is kept mostly free: while it fits a cache, what takes time is a key that is not at its first place.
-const ROOMY: usize = 4096;
-
 /// The keys of a batch, as one [`KeyNumbers`] compares them.
 pub(super) struct Hashed {
     values: Values,
@@ -39,29 +28,13 @@ enum Values {
     Bytes(Rows),
 }
 
-/// A key's number with its hash, so that the table grows without a look at the keys.
-#[derive(Clone, Copy)]
-struct Slot {
-    hash: u32,
-    number: u32,
-}
-
-impl Slot {
-    const FREE: Slot = Slot { hash: u32::MAX, number: UNKNOWN };
-
-    fn is_free(self) -> bool {
-        self.number == Slot::FREE.number
-    }
-}
-
 /// Fewer than 2^32 keys.
 pub(super) struct KeyNumbers {
     /// The type of keys that are compared as integers.
     integer: Option<DataType>,
     converter: RowConverter,
     hasher: DefaultHashBuilder,
-    /// A power of two of them, at least a third free. A key has the first from [`KeyNumbers::home`] on that was free.
-    slots: Vec<Slot>,
+    slots: Slots,
     /// The keys by their numbers are in one of the two, as they are in [`Values`].
     integers: Vec<u64>,
     bytes: Rows,
@@ -77,7 +50,7 @@ impl KeyNumbers {
             bytes: converter.empty_rows(0, 0),
             converter,
             hasher: DefaultHashBuilder::default(),
-            slots: vec![Slot::FREE; 8],
+            slots: Slots::default(),
             integers: Vec::new(),
         })
     }
@@ -98,51 +71,28 @@ impl KeyNumbers {
         Ok(Hashed { values, hashes })
     }
 
-    fn read_ahead(&self, hashes: &[u32]) {
-        if self.slots.len() > ROOMY {
-            std::hint::black_box(hashes.iter().fold(0, |all, hash| all ^ self.slots[self.home(*hash)].number));
-        }
-    }
-
     fn hash(&self, key: impl Hash) -> u32 {
-        // Mixed once more, by the golden ratio: with some seeds numbers that follow each other would crowd in few places.
-        let hash = self.hasher.hash_one(key);
-        ((hash ^ (hash >> 32)).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32) as u32
+        short_hash(self.hasher.hash_one(key))
     }
 
-    /// By the highest bits, so that a table that grows is filled from its start to its end.
-    fn home(&self, hash: u32) -> usize {
-        ((u128::from(hash) * self.slots.len() as u128) >> 32) as usize
-    }
-
-    /// The place of the slot with this hash whose number `is_it`, or else of the free one that it would get.
+    /// See [`Slots::find`].
     #[inline(always)]
-    fn place(&self, hash: u32, is_it: impl Fn(usize) -> bool) -> usize {
-        let mut place = self.home(hash);
-        loop {
-            let slot = self.slots[place];
-            if slot.is_free() || (slot.hash == hash && is_it(slot.number as usize)) {
-                return place;
-            }
-            place = (place + 1) & (self.slots.len() - 1);
-        }
-    }
-
-    #[inline(always)]
-    fn place_of(&self, keys: &Hashed, i: usize) -> usize {
+    fn slot_of(&self, keys: &Hashed, i: usize) -> (usize, u32) {
         match &keys.values {
-            Values::Integers(own) => self.place(keys.hashes[i], |number| self.integers[number] == own[i]),
-            Values::Bytes(own) => self.place(keys.hashes[i], |number| self.bytes.row(number) == own.row(i)),
+            Values::Integers(own) => self.slots.find(keys.hashes[i], |number| self.integers[number as usize] == own[i]),
+            Values::Bytes(own) => {
+                self.slots.find(keys.hashes[i], |number| self.bytes.row(number as usize) == own.row(i))
+            }
         }
     }
 
     /// How many keys there are.
     pub(super) fn count(&self) -> usize {
-        self.integers.len() + self.bytes.num_rows()
+        self.slots.count()
     }
 
     pub(super) fn bytes(&self) -> u64 {
-        (self.bytes.size() + self.integers.capacity() * size_of::<u64>() + size_of_val(&self.slots[..])) as u64
+        (self.bytes.size() + self.integers.capacity() * size_of::<u64>() + self.slots.bytes()) as u64
     }
 
     /// Adds the keys of the rows that are `wanted`, and tells of each: its row, its number, and whether it is new.
@@ -154,12 +104,11 @@ impl KeyNumbers {
         mut each: impl FnMut(usize, u32, bool),
     ) {
         for (from, hashes) in (0..).step_by(AHEAD).zip(keys.hashes.chunks(AHEAD)) {
-            self.read_ahead(hashes);
+            self.slots.read_ahead(hashes);
             for i in (from..from + hashes.len()).filter(|i| wanted(*i)) {
-                let place = self.place_of(keys, i);
-                match self.slots[place] {
-                    slot if slot.is_free() => each(i, self.insert(keys, i, place), true),
-                    slot => each(i, slot.number, false),
+                match self.slot_of(keys, i) {
+                    (place, UNKNOWN) => each(i, self.insert(keys, i, place), true),
+                    (_, number) => each(i, number, false),
                 }
             }
         }
@@ -168,25 +117,12 @@ impl KeyNumbers {
     #[inline(always)]
     fn insert(&mut self, keys: &Hashed, i: usize, place: usize) -> u32 {
         let number = self.count() as u32;
-        self.slots[place] = Slot { hash: keys.hashes[i], number };
+        self.slots.set(place, keys.hashes[i], number);
         match &keys.values {
             Values::Integers(own) => self.integers.push(own[i]),
             Values::Bytes(own) => self.bytes.push(own.row(i)),
         }
-        let most = if self.slots.len() < ROOMY { self.slots.len() / 8 } else { 2 * self.slots.len() / 3 };
-        if self.count() > most {
-            self.grow();
-        }
         number
-    }
-
-    #[cold]
-    fn grow(&mut self) {
-        let more = vec![Slot::FREE; 2 * self.slots.len()];
-        for slot in std::mem::replace(&mut self.slots, more).into_iter().filter(|slot| !slot.is_free()) {
-            let place = self.place(slot.hash, |_| false);
-            self.slots[place] = slot;
-        }
     }
 
     /// The number of the key of each of so many rows; [`UNKNOWN`] also for those that are not `wanted`.
@@ -194,10 +130,10 @@ impl KeyNumbers {
     pub(super) fn find(&self, keys: &Hashed, rows: usize, wanted: impl Fn(usize) -> bool) -> Vec<u32> {
         let mut numbers = vec![UNKNOWN; rows];
         for (from, hashes) in (0..).step_by(AHEAD).zip(keys.hashes.chunks(AHEAD)) {
-            self.read_ahead(hashes);
+            self.slots.read_ahead(hashes);
             for (i, number) in numbers.iter_mut().enumerate().skip(from).take(hashes.len()) {
                 if wanted(i) {
-                    *number = self.slots[self.place_of(keys, i)].number;
+                    *number = self.slot_of(keys, i).1;
                 }
             }
         }

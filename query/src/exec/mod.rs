@@ -67,6 +67,7 @@ mod rules;
 pub mod run;
 pub mod runs;
 pub mod set_operation;
+mod slots;
 pub mod small;
 mod small_batches;
 mod sort;

@@ -52,6 +52,9 @@ impl Planned {
             bound.plan.compute_late();
         }
         let state = state(env, &bound.plan)?;
+        if state.config().target_partitions() > 1 {
+            bound.plan.free_folds_of_order();
+        }
         let mut lower = Lower::new(env);
         let (plan, before_aggregation) = (lower.bound(bound)?, lower.before_aggregation.take());
         env.cancel.check()?;
@@ -139,13 +142,7 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
     options.optimizer.skip_failed_rules = false;
     options.optimizer.enable_dynamic_filter_pushdown = false;
     options.execution.skip_partial_aggregation_probe_ratio_threshold = 1.1;
-    // Its caches of files and its object stores are never used, and take a query's time to make.
-    static UNUSED: LazyLock<RuntimeEnv> = LazyLock::new(RuntimeEnv::default);
-    let runtime = Arc::new(RuntimeEnv {
-        memory_pool: Arc::new(BudgetPool::new(Arc::clone(&env.memory), config.target_partitions())),
-        disk_manager: Arc::new(disk(env)?.build().map_err(from_df)?),
-        ..UNUSED.clone()
-    });
+    let runtime = runtime(env, config.target_partitions())?;
     let mut physical = super::rules::physical(&env.cancel);
     if order != Order::Free {
         // DataFusion takes sorts away that no operator asks for; where a subquery is sorted, ClickHouse's aggregates see that order.
@@ -161,6 +158,17 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
         .with_optimizer_rules(super::rules::logical(&env.cancel))
         .with_physical_optimizer_rules(physical)
         .build())
+}
+
+/// The query's memory, shared by so many partitions, and its place to spill, as DataFusion's operators take them.
+pub(super) fn runtime(env: &QueryEnv, partitions: usize) -> Result<Arc<RuntimeEnv>> {
+    // Its caches of files and its object stores are never used, and take a query's time to make.
+    static UNUSED: LazyLock<RuntimeEnv> = LazyLock::new(RuntimeEnv::default);
+    Ok(Arc::new(RuntimeEnv {
+        memory_pool: Arc::new(BudgetPool::new(Arc::clone(&env.memory), partitions)),
+        disk_manager: Arc::new(disk(env)?.build().map_err(from_df)?),
+        ..UNUSED.clone()
+    }))
 }
 
 /// Bytes of a query's memory that each of more than two threads needs: it has several batches on their way, which nobody can spill.

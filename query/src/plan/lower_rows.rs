@@ -11,7 +11,7 @@ use crate::exec::extremes::Seen;
 use crate::exec::fence::Fence;
 use crate::exec::fill::Fill;
 use crate::exec::fill_row::FillColumn;
-use crate::exec::fold::FoldRows;
+use crate::exec::fold::{FoldRows, LatestRows, Stay};
 use crate::exec::group_order::GroupOrder;
 use crate::exec::limit::Limit;
 use crate::exec::limit_by::LimitBy;
@@ -270,18 +270,23 @@ impl Lower<'_> {
         let key = |e: &Expr| SortKey { expr: e.clone(), descending: false, nulls_first: false };
         let keys: Vec<SortKey> = fold.keys.iter().chain(&fold.order).map(key).collect();
         let sorts = self.sort_columns(&keys, &mut list)?;
-        let mut places: Vec<DfExpr> = sorts.iter().take(fold.keys.len()).map(|s| s.expr.clone()).collect();
-        places.extend(fold.runs_of.map(|id| df_column(&column_name(id))));
-        let keys = places.len();
-        places.extend(fold.sign.into_iter().chain(fold.pairs_of).map(|id| df_column(&column_name(id))));
-        let mut sorted = self.plan(input)?;
+        let mut rows = self.plan(input)?;
         if list.len() > own.len() {
-            sorted = sorted.project(list)?;
+            rows = rows.project(list)?;
         }
-        let sorted = sorted.sort(sorts, None)?;
         let constant = crate::bind::constant(fold).into_iter().map(column_name).collect();
-        let operator = FoldRows { stay: fold.stay, keys, constant };
-        let node = Rows::new(Arc::new(operator), vec![(sorted, places)]).map_err(df)?;
+        let mut places: Vec<DfExpr> = sorts.iter().map(|s| s.expr.clone()).collect();
+        let operator: Arc<dyn RowOperator> = if fold.in_any_order && fold.stay == Stay::Last {
+            Arc::new(LatestRows { keys: fold.keys.len(), constant })
+        } else {
+            rows = rows.sort(sorts, None)?;
+            places.truncate(fold.keys.len());
+            places.extend(fold.runs_of.map(|id| df_column(&column_name(id))));
+            let keys = places.len();
+            places.extend(fold.sign.into_iter().chain(fold.pairs_of).map(|id| df_column(&column_name(id))));
+            Arc::new(FoldRows { stay: fold.stay, keys, constant })
+        };
+        let node = Rows::new(operator, vec![(rows, places)]).map_err(df)?;
         let plan = LogicalPlan::Extension(Extension { node: Arc::new(node) });
         plan.project(own)
     }

@@ -20,6 +20,7 @@ mod shared;
 mod text_numbers;
 pub mod udaf;
 pub mod udf;
+mod unordered_folds;
 mod unread_windows;
 
 use crate::agg::combinator::Resolved;
@@ -273,6 +274,8 @@ pub struct Fold {
     /// A row and the one that cancels it go only where both have the same value here, a String.
     pub pairs_of: Option<ColId>,
     pub stay: Stay,
+    /// Nobody sees the order of the rows that stay.
+    pub in_any_order: bool,
 }
 
 /// How wide rows are.

@@ -62,7 +62,7 @@ fn by_hash(stage: &Stage, groups: Handed, context: &TaskContext) -> DfResult<Bat
         columns.push(Arc::new(UInt64Array::from(hashes)));
         Ok(RecordBatch::try_new(Arc::clone(&schema), columns)?)
     });
-    Ok(sort.sorted(hashed.boxed(), None, context)?.fuse().boxed())
+    Ok(sort.sorted(hashed.boxed(), None, context.runtime_env())?.fuse().boxed())
 }
 
 struct Merge {

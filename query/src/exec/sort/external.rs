@@ -21,7 +21,6 @@ use arrow::datatypes::{DataType, FieldRef, Schema, SchemaRef};
 use datafusion::common::config::SpillCompression;
 use datafusion::common::utils::memory::RecordBatchMemoryCounter;
 use datafusion::common::{DataFusionError, Result as DfResult};
-use datafusion::execution::TaskContext;
 use datafusion::execution::runtime_env::RuntimeEnv;
 use datafusion::physical_plan::SpillManager;
 use datafusion::physical_plan::metrics::{ExecutionPlanMetricsSet, SpillMetrics};
@@ -30,10 +29,6 @@ use olly_types::batch::{packed, unpacked, unpacked_type, value_bytes};
 use olly_types::budget::Reservation;
 use std::sync::Arc;
 
-/// Sorts spill once their query holds one part in so many of its memory: who takes their rows may keep them all once more.
-const SPILL_SHARE: u64 = 3;
-/// One part in so many is for the partitions of a sort whatever others hold, or its runs would be single batches.
-const LEAST_SHARE: u64 = 8;
 /// Most of a run, the bytes by [`Keyed::row_bytes`]: its thread does nothing else while it is put in order.
 const RUN_ROWS: usize = 2 << 20;
 const RUN_BYTES: u64 = 512 << 20;
@@ -41,16 +36,15 @@ const RUN_BYTES: u64 = 512 << 20;
 const TIER_RUNS: usize = 256;
 
 /// The rows of `input` in order.
-pub(super) fn sorted(sort: &Arc<Sort>, input: Batches, context: &TaskContext) -> DfResult<Batches> {
+pub(super) fn sorted(sort: &Arc<Sort>, input: Batches, runtime: Arc<RuntimeEnv>) -> DfResult<Batches> {
     let schema = Arc::clone(&sort.schema);
     let plain = |field: &FieldRef| field.as_ref().clone().with_data_type(unpacked_type(field.data_type()));
     let plain = Arc::new(Schema::new(schema.fields().iter().map(plain).collect::<Vec<_>>()));
-    let asked = sort.env.settings.u64_or(sort.setting, 0).map_err(to_df)?;
     let mut sorter = Sorter {
         sort: Arc::clone(sort),
         schema: Arc::clone(&plain),
-        runtime: context.runtime_env(),
-        most: if asked == 0 { u64::MAX } else { asked / sort.partitions },
+        runtime,
+        most: sort.most_bytes()?,
         spilled: Vec::new(),
         kept: Vec::new(),
         unsorted: Unsorted::default(),
@@ -131,7 +125,7 @@ struct Sorter {
     /// Without dictionaries.
     schema: SchemaRef,
     runtime: Arc<RuntimeEnv>,
-    /// Its part of what [`Sort::setting`] says.
+    /// See [`Sort::most_bytes`].
     most: u64,
     /// By tiers, of which the last has the earliest rows.
     spilled: Vec<Vec<Run>>,
@@ -149,7 +143,7 @@ impl Sorter {
         if self.held.grow(more).is_err() || self.held.bytes() - self.unsorted.key_bytes > self.most {
             return self.spill().await;
         }
-        let is_short = self.is_memory_short();
+        let is_short = self.sort.is_memory_short(self.held.bytes());
         // Narrow rows take less than it takes to put them in order: to do so makes room.
         if is_short && self.unsorted.key_bytes < self.held.bytes() / 2 {
             return self.spill().await;
@@ -159,12 +153,6 @@ impl Sorter {
             tokio::task::yield_now().await;
         }
         Ok(())
-    }
-
-    fn is_memory_short(&self) -> bool {
-        let memory = &self.sort.env.memory;
-        memory.used() > memory.limit() / SPILL_SHARE
-            && self.held.bytes() > memory.limit() / LEAST_SHARE / self.sort.partitions
     }
 
     /// Makes a run of the unsorted rows. Their keys go.

@@ -16,12 +16,15 @@ use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::physical_expr::{LexOrdering, PhysicalSortExpr};
 use olly_types::batch::{spread_bytes_by_row, unpacked, unpacked_type};
 use std::cmp::Ordering;
+use std::hash::BuildHasher;
 use std::ops::Range;
 
 /// Most rows of a batch, and most batches, that a [`Pick`] tells apart.
 pub(super) const BATCH_ROWS: usize = 1 << u16::BITS;
 /// Bytes of a row while it is put in order: its size, its entry, and half of another in the standard library's sort.
 const PER_ROW: u64 = (size_of::<u64>() + 3 * size_of::<Entry>() / 2) as u64;
+/// And for each of its keys: a number, a view or an offset.
+const PER_KEY: u64 = size_of::<u128>() as u64;
 /// Bytes of a text in a word. The lowest byte tells how many the text has left, up to one more than these.
 const WORD_BYTES: usize = 7;
 /// Bytes of texts in which a common prefix is looked for at first.
@@ -46,12 +49,11 @@ impl Keys {
         order.iter().map(key).collect::<DfResult<_>>().map(Keys)
     }
 
-    /// A batch with its keys. It may have its dictionaries unpacked.
-    pub(super) fn of(&self, batch: RecordBatch) -> DfResult<Keyed> {
-        let rows = batch.num_rows();
+    /// Those of a batch. It may have its dictionaries unpacked.
+    pub(super) fn compared(&self, batch: &RecordBatch) -> DfResult<Compared> {
         let mut keys = Vec::with_capacity(self.0.len());
         for (key, converter) in &self.0 {
-            let column = with_own_elements(&key.expr.evaluate(&batch)?.into_array(rows)?)?;
+            let column = with_own_elements(&key.expr.evaluate(batch)?.into_array(batch.num_rows())?)?;
             let column = unpacked(&column, &unpacked_type(column.data_type())).map_err(to_df)?;
             let descending = key.options.descending;
             keys.push(match (converter, column.as_binary_view_opt()) {
@@ -60,17 +62,18 @@ impl Keys {
                 (None, None) => Key::Numbers(words(&column, descending)?),
             });
         }
-        // A number, a view or an offset for each key.
-        let each = PER_ROW + (size_of::<u128>() * keys.len()) as u64;
-        let (mut row_bytes, mut key_bytes) = (spread_bytes_by_row(batch.columns(), rows), each * rows as u64);
-        row_bytes.iter_mut().for_each(|bytes| *bytes += each);
-        for key in &keys {
-            if let Key::Encoded(encoded) = key {
-                row_bytes.iter_mut().zip(encoded).for_each(|(bytes, row)| *bytes += row.data().len() as u64);
-                key_bytes += encoded.size() as u64;
-            }
+        Ok(Compared(keys))
+    }
+
+    /// A batch with its keys.
+    pub(super) fn of(&self, batch: RecordBatch) -> DfResult<Keyed> {
+        let (rows, keys) = (batch.num_rows(), self.compared(&batch)?);
+        let mut row_bytes = spread_bytes_by_row(batch.columns(), rows);
+        row_bytes.iter_mut().for_each(|bytes| *bytes += PER_ROW + PER_KEY * keys.0.len() as u64);
+        for encoded in keys.encoded() {
+            row_bytes.iter_mut().zip(encoded).for_each(|(bytes, row)| *bytes += row.data().len() as u64);
         }
-        Ok(Keyed { batch, keys, row_bytes, key_bytes })
+        Ok(Keyed { batch, key_bytes: PER_ROW * rows as u64 + keys.bytes(rows), keys, row_bytes })
     }
 }
 
@@ -132,10 +135,48 @@ impl Key {
     }
 }
 
+/// The keys of the rows of a batch.
+pub(super) struct Compared(Vec<Key>);
+
+impl Compared {
+    /// The order of two rows by these of the keys, as far as there are any.
+    #[inline]
+    pub(super) fn compare(&self, keys: Range<usize>, row: usize, other: &Compared, other_row: usize) -> Ordering {
+        let pairs = self.0.iter().zip(&other.0).take(keys.end).skip(keys.start);
+        pairs
+            .map(|(own, other)| own.compare(row, other, other_row))
+            .find(|order| order.is_ne())
+            .unwrap_or(Ordering::Equal)
+    }
+
+    /// Of each of its `rows`, by so many first keys.
+    pub(super) fn hashes(&self, keys: usize, rows: usize, hasher: &impl BuildHasher) -> Vec<u64> {
+        let mut hashes = vec![0; rows];
+        for key in self.0.iter().take(keys) {
+            match key {
+                Key::Numbers(words) => {
+                    hashes.iter_mut().zip(words).for_each(|(h, word)| *h = hasher.hash_one((*h, word)))
+                }
+                _ => (0..).zip(&mut hashes).for_each(|(row, h)| *h = hasher.hash_one((*h, key.text(row)))),
+            }
+        }
+        hashes
+    }
+
+    /// What it takes beside the batch, which has so many rows.
+    pub(super) fn bytes(&self, rows: usize) -> u64 {
+        PER_KEY * (self.0.len() * rows) as u64 + self.encoded().map(|encoded| encoded.size() as u64).sum::<u64>()
+    }
+
+    fn encoded(&self) -> impl Iterator<Item = &Rows> {
+        self.0.iter().filter_map(|key| if let Key::Encoded(rows) = key { Some(rows) } else { None })
+    }
+}
+
 /// A batch whose rows can be put in order.
 pub(super) struct Keyed {
     pub(super) batch: RecordBatch,
-    keys: Vec<Key>,
+    keys: Compared,
     /// What each row takes in a merge of spilled runs.
     pub(super) row_bytes: Vec<u64>,
     /// What it takes beside the batch to put the rows in order.
@@ -144,16 +185,7 @@ pub(super) struct Keyed {
 
 impl Keyed {
     pub(super) fn compare(&self, row: usize, other: &Keyed, other_row: usize) -> Ordering {
-        self.compare_from(0, row, other, other_row)
-    }
-
-    #[inline]
-    fn compare_from(&self, key: usize, row: usize, other: &Keyed, other_row: usize) -> Ordering {
-        let pairs = self.keys[key..].iter().zip(&other.keys[key..]);
-        pairs
-            .map(|(own, other)| own.compare(row, other, other_row))
-            .find(|order| order.is_ne())
-            .unwrap_or(Ordering::Equal)
+        self.keys.compare(0..usize::MAX, row, &other.keys, other_row)
     }
 }
 
@@ -212,10 +244,10 @@ pub(super) fn in_order(rows: &[(&Keyed, Range<usize>)], cancel: &CancelToken) ->
 fn sort_by_word(batches: &[&Keyed], entries: &mut [Entry], ties: &Ties, open: &mut Vec<Ties>) {
     let row = |entry: &Entry| usize::from(entry.pick.row);
     let batch = |entry: &Entry| batches[usize::from(entry.pick.batch)];
-    let text = |entry: &Entry| batch(entry).keys[ties.key].text(row(entry));
+    let text = |entry: &Entry| batch(entry).keys.0[ties.key].text(row(entry));
     let depth = ties.depth + common_prefix(entries.iter().map(|entry| &text(entry)[ties.depth..]));
     for entry in &mut *entries {
-        entry.word = batch(entry).keys[ties.key].word(row(entry), depth);
+        entry.word = batch(entry).keys.0[ties.key].word(row(entry), depth);
     }
     entries.sort_by_key(|entry| entry.word);
     let mut end = ties.entries.start;
@@ -224,11 +256,11 @@ fn sort_by_word(batches: &[&Keyed], entries: &mut [Entry], ties: &Ties, open: &m
         let [first, _, ..] = &*equal else { continue };
         let goes_on = text(first).len() > depth + WORD_BYTES;
         let (key, depth) = if goes_on { (ties.key, depth + WORD_BYTES) } else { (ties.key + 1, 0) };
-        if key == batch(first).keys.len() {
+        if key == batch(first).keys.0.len() {
             continue;
         }
         if equal.len() <= FEW {
-            equal.sort_by(|a, b| batch(a).compare_from(key, row(a), batch(b), row(b)));
+            equal.sort_by(|a, b| batch(a).keys.compare(key..usize::MAX, row(a), &batch(b).keys, row(b)));
         } else {
             open.push(Ties { entries: end - equal.len()..end, key, depth });
         }

@@ -2,7 +2,7 @@
 //!
 //! Those count the rows of a batch, and a sort brings wide rows together (`docs/decisions/memory.md`). Here `keys.rs` puts some rows in
 //! order, `batches.rs` makes batches of them, `external.rs` sorts a partition run by run and spills these, and `merge.rs` merges runs and
-//! partitions.
+//! partitions. `latest.rs` spares FINAL its sort.
 //!
 //! Invariant: a batch that is made here has one row, or no more than [`Sort::batch_bytes`]. Equal rows keep their order, and those of an
 //! earlier partition stand first.
@@ -10,18 +10,22 @@
 mod batches;
 mod external;
 mod keys;
+mod latest;
 mod merge;
 
 pub(super) use keys::words;
+pub(super) use latest::{Latest, latest};
 
 use super::QueryEnv;
 use super::batch_size::sliced;
 use super::guard::TARGET;
 use super::node::{Batches, Env, Operator, over_one_input};
 use super::turns::in_turns;
+use crate::plan::udf::to_df;
 use arrow::datatypes::SchemaRef;
 use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
+use datafusion::execution::runtime_env::RuntimeEnv;
 use datafusion::physical_expr::LexOrdering;
 use datafusion::physical_plan::common::spawn_buffered;
 use datafusion::physical_plan::sorts::sort::SortExec;
@@ -34,8 +38,14 @@ use futures::StreamExt;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+/// Sorts spill once their query holds one part in so many of its memory: who takes their rows may keep them all once more.
+const SPILL_SHARE: u64 = 3;
+/// One part in so many is for the partitions of a sort whatever others hold, or its runs would be single batches.
+const LEAST_SHARE: u64 = 8;
 /// One part in so many of the query's memory is for the batches of spilled runs while they are merged.
 const MERGE_SHARE: u64 = 6;
+/// The setting that says from how many bytes on ORDER BY and FINAL spill.
+pub(super) const SPILLS_FROM: &str = "max_bytes_before_external_sort";
 /// Batches are so small that about so many runs can be merged at once.
 const FAN_IN: usize = 32;
 /// Whatever the memory, for a batch takes time by the number of those that its rows come from.
@@ -56,7 +66,7 @@ impl Sort {
     /// For the rows of `input`.
     pub(super) fn of(input: &Operator, order: &LexOrdering, env: &Arc<QueryEnv>) -> DfResult<Arc<Sort>> {
         let partitions = input.output_partitioning().partition_count().max(1) as u64;
-        Sort::new(input.schema(), order, partitions, "max_bytes_before_external_sort", env)
+        Sort::new(input.schema(), order, partitions, SPILLS_FROM, env)
     }
 
     pub(super) fn new(
@@ -74,15 +84,27 @@ impl Sort {
         self: Arc<Self>,
         rows: Batches,
         limit: Option<usize>,
-        context: &TaskContext,
+        runtime: Arc<RuntimeEnv>,
     ) -> DfResult<SendableRecordBatchStream> {
-        Ok(self.blocks(batches::limited(external::sorted(&self, rows, context)?, limit)))
+        Ok(self.blocks(batches::limited(external::sorted(&self, rows, runtime)?, limit)))
     }
 
-    /// Sorted rows as they go up.
-    fn blocks(&self, rows: Batches) -> SendableRecordBatchStream {
+    /// Its rows as they go up.
+    pub(super) fn blocks(&self, rows: Batches) -> SendableRecordBatchStream {
         let blocks = sliced(rows, self.env.settings.batch_rows());
         in_turns(Box::pin(RecordBatchStreamAdapter::new(Arc::clone(&self.schema), blocks)))
+    }
+
+    /// A partition's part of what [`Sort::setting`] says.
+    fn most_bytes(&self) -> DfResult<u64> {
+        let asked = self.env.settings.u64_or(self.setting, 0).map_err(to_df)?;
+        Ok(if asked == 0 { u64::MAX } else { asked / self.partitions })
+    }
+
+    /// Whether a partition that holds so many bytes must make room.
+    fn is_memory_short(&self, held: u64) -> bool {
+        let memory = &self.env.memory;
+        memory.used() > memory.limit() / SPILL_SHARE && held > memory.limit() / LEAST_SHARE / self.partitions
     }
 
     /// Bytes in which a partition merges what it has spilled.
@@ -156,7 +178,7 @@ impl ExecutionPlan for OrderExec {
         let sort = Sort::of(&self.input, &self.order, &self.env.0)?;
         let rows = |partition| self.input.execute(partition, Arc::clone(&context));
         match self.step {
-            Step::Sort => sort.sorted(rows(partition)?.boxed(), self.limit, &context),
+            Step::Sort => sort.sorted(rows(partition)?.boxed(), self.limit, context.runtime_env()),
             Step::Merge if sort.partitions == 1 => Ok(sort.blocks(batches::limited(rows(0)?.boxed(), self.limit))),
             Step::Merge => {
                 // Each in a task of its own, a batch ahead.
