@@ -204,6 +204,7 @@ fn totals_of(
             merged.insert(t.id, Some(sum));
             Some(sum)
         }
+        Engine::File => None,
         _ if t.engine.has_rows() => cx.engine.snapshots.totals(cx.session.tenant.tenant, with_rows(cx, t)),
         _ => None,
     }
@@ -260,7 +261,8 @@ fn table_row(
         s(&t.sampling_key_text),
         list(kinds.into_iter().map(s).collect()),
         s(if merge_tree { "default" } else { "" }),
-        count(totals.map(|(rows, _)| rows)),
+        // ClickHouse's TinyLog does not know them.
+        count(totals.map(|(rows, _)| rows).filter(|_| t.engine != Engine::TinyLog)),
         count(totals.map(|(_, bytes)| bytes)),
         count(merge_tree.then_some(parts)),
         count(merge_tree.then_some(parts)),

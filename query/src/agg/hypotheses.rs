@@ -11,7 +11,7 @@ use crate::state::Reader;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 
-const TWO: Aggregate = Aggregate { arity: (2, 2), ..AGGREGATE };
+const TWO: Aggregate = Aggregate { arity: (2, 2), wide_as_floats: true, ..AGGREGATE };
 
 macro_rules! t_test {
     ($name:literal, $args:literal, $kind:ident, $doc:literal, $example:literal) => {

@@ -187,6 +187,8 @@ pub struct Aggregate {
     pub type_name: TypeName,
     /// Whether an Enum's values count as their numbers.
     pub enums: bool,
+    /// Whether it is given integers of 128 and 256 bits as Float64, in which it computes anyway.
+    pub wide_as_floats: bool,
     /// Type of the result from parameters and argument types (without Nullable, unless `nulls` is Own).
     pub infer: fn(&[Value], &[Type]) -> Result<Type>,
     /// New states for parameters and argument types.
@@ -201,6 +203,7 @@ impl Aggregate {
         match ty.unnamed() {
             Type::Enum8(_) if self.enums => Type::Int8,
             Type::Enum16(_) if self.enums => Type::Int16,
+            wide if self.wide_as_floats && wide.is_wide_integer() => Type::Float64,
             plain => plain.clone(),
         }
     }
@@ -225,6 +228,7 @@ pub const AGGREGATE: Aggregate = Aggregate {
     block_search: None,
     type_name: TypeName::Lost,
     enums: false,
+    wide_as_floats: false,
     infer: |_, _| Err(olly_types::Error::new(olly_types::Code::LogicalError, "aggregate declared without infer")),
     create: |_, _| Err(olly_types::Error::new(olly_types::Code::LogicalError, "aggregate declared without create")),
     window: None,

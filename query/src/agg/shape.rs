@@ -30,6 +30,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "histogram",
+        wide_as_floats: true,
         nulls: AggregateNulls::SkipPlain,
         parameters: (1, 1),
         syntax: "histogram(bins)(x)",

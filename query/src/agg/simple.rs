@@ -76,11 +76,11 @@ pub const AGGREGATES: &[Aggregate] = &[
         syntax: "avgWeighted(x, weight)",
         description: "Weighted mean as Float64.",
         examples: &["SELECT avgWeighted(number / 2, 1.5) FROM numbers(10)"],
-        infer: |_, a| match a.iter().find(|t| !t.is_number()) {
+        infer: |_, a| match a.iter().find(|t| !t.is_number() && !t.is_wide_integer()) {
             Some(t) => Err(illegal(t, "avgWeighted")),
             None => Ok(Type::Float64),
         },
-        create: |_, a| Ok(Box::new(AvgWeighted { weights: a[1].clone(), groups: Vec::new() })),
+        create: |_, a| Ok(AvgWeighted::states(a)),
         ..AGGREGATE
     },
     Aggregate {

@@ -46,6 +46,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "regr_count",
+        wide_as_floats: true,
         case_insensitive: true,
         arity: (2, 2),
         nulls: AggregateNulls::SkipPlain,
@@ -58,6 +59,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "simpleLinearRegression",
+        wide_as_floats: true,
         arity: (2, 2),
         syntax: "simpleLinearRegression(x, y)",
         description: "Slope and constant of the line that fits the points best.",
@@ -68,6 +70,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "exponentialMovingAverage",
+        wide_as_floats: true,
         arity: (2, 2),
         parameters: (0, 1),
         syntax: "exponentialMovingAverage(half_decay)(x, time)",

@@ -7,7 +7,8 @@ use super::{Arg, Call, Function, PlainResult};
 use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, ListArray, StructArray, UInt32Array};
-use arrow::datatypes::{Field, Fields};
+use arrow::datatypes::{Field, Fields, i256};
+use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -37,6 +38,15 @@ fn whole_products(list: &ListArray, numbers: &[i128], unsigned: bool) -> Result<
         }
     });
     Ok(array(products.collect::<Vec<f64>>()))
+}
+
+/// The same of wide integers, which wrap at their own width.
+fn wide_products(list: &ListArray, numbers: &[i256], wide: Wide) -> Result<ArrayRef> {
+    let product = |ends: &[i32]| {
+        let all = numbers[ends[0] as usize..ends[1] as usize].iter().copied().reduce(i256::wrapping_mul);
+        all.map_or(0.0, |all| super::wide::to_float(wide.get(&wide.carried(all)), &Type::Wide(wide)))
+    };
+    Ok(array(list.offsets().windows(2).map(product).collect::<Vec<f64>>()))
 }
 
 /// The product of decimals, which is a float only at the end; None where 128 bits do not hold its digits.
@@ -171,13 +181,16 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Product of the elements, or of what the lambda gives.",
         examples: &["SELECT arrayProduct([1, 2, 3])"],
         infer: |a| match super::array_fold::value_type(a, "arrayProduct")?.without_simple() {
-            t if t.is_number() || t.is_decimal() => Ok(Type::Float64),
+            t if t.is_number() || t.is_decimal() || t.is_wide_integer() => Ok(Type::Float64),
             t => Err(illegal(&t, "arrayProduct")),
         },
         eval: |c| {
             let (list, values, ty) = super::array_lambda::applied_plain(c)?;
             if ty.is_integer() {
                 return whole_products(&list, &wides(&values)?, ty.is_unsigned_integer());
+            }
+            if let (Type::Wide(wide), true) = (&ty, ty.is_wide_integer()) {
+                return wide_products(&list, &super::wide::numbers(&values, &ty)?, *wide);
             }
             let numbers = natives::<f64>(&super::coerce::coerce(&values, &ty, &Type::Float64)?)?;
             let decimals = if let Type::Decimal(_, scale) = ty { Some((wides(&values)?, scale)) } else { None };

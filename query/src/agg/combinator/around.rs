@@ -5,6 +5,8 @@ use super::rows::{filter_rows, truth};
 use crate::agg::{Repeats, States, Summation, take_first};
 use crate::expr::metered::array_of;
 use crate::expr::{internal, metered};
+use crate::func::num::array;
+use crate::func::wide;
 use arrow::array::{Array, ArrayRef, BooleanArray};
 use arrow::buffer::NullBuffer;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -53,6 +55,21 @@ pub fn feeding(
     feed: impl FnMut(&mut dyn States, &[ArrayRef], &[u32], usize) -> Result<()> + Send + 'static,
 ) -> Box<dyn States> {
     given(inner, Rows::Fed(Box::new(feed)))
+}
+
+/// The function gets Float64 for those of the arguments, which have these types, that are wide integers.
+pub fn given_floats(inner: Box<dyn States>, types: &[Type]) -> Box<dyn States> {
+    let types: Vec<Type> = types.iter().map(|ty| ty.unnamed().clone()).collect();
+    if !types.iter().any(Type::is_wide_integer) {
+        return inner;
+    }
+    feeding(inner, move |states, args, groups, total| {
+        let given = |(arg, ty): (&ArrayRef, &Type)| match ty.is_wide_integer() {
+            true => wide::floats(arg, ty).map(array),
+            false => Ok(Arc::clone(arg)),
+        };
+        states.update(&args.iter().zip(&types).map(given).collect::<Result<Vec<_>>>()?, groups, total)
+    })
 }
 
 /// `finish` makes the results of the groups in a range.

@@ -17,7 +17,7 @@ mod rows;
 pub mod state;
 mod tuple;
 
-pub(super) use around::{Never, feeding, finishing};
+pub(super) use around::{Never, feeding, finishing, given_floats};
 pub use resolved::{Resolved, merging_or_null, resolve, resolve_call};
 pub(super) use rows::filter_rows;
 pub use rows::truth;
@@ -370,7 +370,8 @@ impl Combined {
             Combined::With(c, inner) => (c.create)(inner, parameters, types),
             Combined::Plain(base) => {
                 let plain: Vec<Type> = types.iter().map(|t| base.seen(t)).collect();
-                (base.create)(parameters, &plain)
+                let states = (base.create)(parameters, &plain)?;
+                Ok(if base.wide_as_floats { around::given_floats(states, types) } else { states })
             }
         }
     }
