@@ -144,6 +144,8 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn partition(&self, table: TableId, which: &Partitions, until: LogIndex) -> (Vec<PartId>, bool);
     /// Which of the table's parts merges and drops leave alone from now on.
     fn settle(&self, table: TableId, kept: Kept);
+    /// Whether it was opened without a manifest.
+    fn is_new(&self) -> bool;
     /// What stands of some parts.
     fn standing(&self, table: TableId, parts: &[PartId]) -> Standing;
     /// Whether jobs of entries up to `until` are about to change which rows the table shows, and nothing says that they cannot.

@@ -182,6 +182,16 @@ impl Engine {
         }
     }
 
+    /// Runs the jobs of a group that has lost its manifest. Queries wait for no job, and would see rows that acknowledged mutations had taken.
+    pub(crate) async fn make_again(&self, group: &Arc<Group>) -> Result<()> {
+        let store = &group.data()?.store;
+        if store.is_new() && !store.tables().is_empty() {
+            tracing::warn!(group = %group.id, "the group had no manifest; its parts are made again from the log");
+            while self.run_job(group, Lane::Flush).await? || self.run_job(group, Lane::Merge).await? {}
+        }
+        Ok(())
+    }
+
     /// Runs the group's queued jobs of both lanes until none can run.
     #[cfg(test)]
     pub(crate) async fn run_jobs(&self, group: &Arc<Group>) -> Result<()> {

@@ -206,6 +206,9 @@ impl Engine {
         for group in self.groups() {
             group.recovered().await?;
         }
+        for group in &self.data {
+            self.make_again(group).await?;
+        }
         if self.lone {
             self.initialize().await?;
             self.reconcile().await?;

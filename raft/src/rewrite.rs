@@ -100,6 +100,13 @@ pub(crate) fn waits_for_room() -> Error {
     Error::retry(Code::NotEnoughSpace, text)
 }
 
+/// The same where it is memory that its job lacks.
+pub(crate) fn waits_for_memory() -> Error {
+    let text = "A mutation or partition statement of the table waits for memory to write its parts, and will be done when there is some. \
+                End large queries, or give the server more with --memory";
+    Error::retry(Code::MemoryLimitExceeded, text)
+}
+
 /// While it is there the table's parts stay.
 pub(crate) struct Quiet {
     stores: Vec<Arc<dyn Store>>,

@@ -249,6 +249,10 @@ impl Store for ShardStore {
         self.shard.standing(table, parts)
     }
 
+    fn is_new(&self) -> bool {
+        self.shard.is_new()
+    }
+
     fn is_changing(&self, table: TableId, until: LogIndex) -> bool {
         self.shard.is_changing(table, until)
     }

@@ -20,7 +20,7 @@ use tokio::sync::{OwnedRwLockReadGuard, RwLock};
 use crate::engine::Engine;
 use crate::group::{Group, altered_meanwhile, shutting_down};
 use crate::queue::Permit;
-use crate::rewrite::waits_for_room;
+use crate::rewrite::{waits_for_memory, waits_for_room};
 
 /// How long a write of short patience waits for room in the memtables or at a door before it is refused, and how often a write looks.
 const ROOM_WAIT_MS: u64 = 5_000;
@@ -317,7 +317,9 @@ impl SnapshotSource for Ports {
     }
 
     fn hindrance(&self, table: TableId) -> Option<Error> {
-        self.engine.is_stuck(table).then(waits_for_room)
+        let mut stores = self.engine.data.iter().filter_map(|g| g.data.as_ref());
+        let has_no_memory = || stores.any(|d| d.store.standing(table, &[]).no_memory).then(waits_for_memory);
+        self.engine.is_stuck(table).then(waits_for_room).or_else(has_no_memory)
     }
 
     fn detached_parts(&self) -> Vec<PartInfo> {

@@ -255,6 +255,19 @@ def test_a_damaged_page_costs_the_queries_that_read_it(stopped):
     assert check(stopped.data)[0] == 0
 
 
+def test_a_group_that_is_made_again_from_the_log_shows_no_row_that_had_gone(own):
+    server = own().start()
+    server.query("CREATE TABLE u ORDER BY k AS SELECT number AS k, 0 AS v FROM numbers(200000)")
+    for i in range(4):
+        server.query("ALTER TABLE u UPDATE v = v + 1 WHERE 1", mutations_sync=2)
+        server.query(f"DELETE FROM u WHERE k % 10 = {i}")
+    server.kill()
+    for group in (1, 2):
+        pathlib.Path(server.data, f"groups/{group}/CURRENT").unlink()
+    assert server.start().query("SELECT count(), min(v), max(v) FROM u") == "120000\t4\t4\n"
+    assert any("made again from the log" in line for line in server.log)
+
+
 def test_a_manifest_that_is_cut_is_named(stopped):
     manifest = next(pathlib.Path(stopped.data).glob("groups/1/MANIFEST-*"))
     size = manifest.stat().st_size

@@ -241,6 +241,9 @@ impl Store for Model {
     fn standing(&self, _: TableId, _: &[PartId]) -> Standing {
         Standing::default()
     }
+    fn is_new(&self) -> bool {
+        false
+    }
     fn is_changing(&self, _: TableId, _: LogIndex) -> bool {
         false
     }

@@ -42,6 +42,8 @@ pub(crate) struct Manifest {
     base: u64,
     /// Whether the reserve is there.
     reserve: bool,
+    /// [`Manifest::open`] found none, and began this one.
+    pub is_new: bool,
     pub state: State,
 }
 
@@ -193,7 +195,7 @@ impl Manifest {
             let state = State { group, ..State::default() };
             let mut manifest = Manifest::start(env_disk, dir, 1, state)?;
             manifest.hold_back()?;
-            return Ok(manifest);
+            return Ok(Manifest { is_new: true, ..manifest });
         }
         let number = read_current(&**env_disk, &current)?;
         let path = disk::join(dir, &file_name(number));
@@ -208,7 +210,7 @@ impl Manifest {
         }
         let file = env_disk.open(&path, Open::WRITE)?;
         let (disk, dir) = (Arc::clone(env_disk), dir.to_string());
-        let mut manifest = Manifest { disk, dir, number, file, end, base, reserve: false, state };
+        let mut manifest = Manifest { disk, dir, number, file, end, base, reserve: false, is_new: false, state };
         // Whatever follows the last whole edit never counted. Seals that are missing are made good.
         if (bytes.len() as u64) > end {
             manifest.file.set_len(end)?;
@@ -306,6 +308,7 @@ impl Manifest {
             end: base + SEAL_BYTES as u64,
             base,
             reserve: false,
+            is_new: false,
             state,
         })
     }

@@ -204,7 +204,7 @@ pub(crate) struct Job {
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Failure {
     NoRoom,
-    /// No memory, mostly.
+    NoMemory,
     Other,
 }
 
@@ -462,9 +462,9 @@ impl Inner {
         id
     }
 
-    /// Whether a job has found no room, or one has that its lane tries ahead of it again and again.
-    pub fn waits_for_room(&self, job: &Job) -> bool {
-        let mut without = self.jobs.iter().filter(|j| j.failed == Some(Failure::NoRoom));
+    /// Whether a job has failed so, or one has that its lane tries ahead of it again and again.
+    pub fn waits_for(&self, failure: Failure, job: &Job) -> bool {
+        let mut without = self.jobs.iter().filter(|j| j.failed == Some(failure));
         without.any(|j| j.kind.lane() == job.kind.lane() && self.weight(j) <= self.weight(job))
     }
 

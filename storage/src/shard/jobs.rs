@@ -102,7 +102,11 @@ impl Shard {
                 }
                 if let Some(job) = inner.jobs.iter_mut().find(|j| j.id == taken.id) {
                     job.running = false;
-                    job.failed = Some(if e.is_full() { Failure::NoRoom } else { Failure::Other });
+                    job.failed = Some(match e {
+                        Error::Memory(_) => Failure::NoMemory,
+                        _ if e.is_full() => Failure::NoRoom,
+                        _ => Failure::Other,
+                    });
                 }
             }
         }

@@ -36,7 +36,7 @@ use crate::part::reader::{Doom, PartReader};
 use crate::part::writer::file_name;
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::UInt64Type;
-use inner::{Inner, Job, JobKind};
+use inner::{Failure, Inner, Job, JobKind};
 use olly_env::{Env, disk};
 use olly_types::batch::to_carrier;
 use olly_types::command::{Aside, Schemas};
@@ -56,6 +56,7 @@ pub struct Shard {
     /// Folder of the part files.
     parts_dir: String,
     options: ShardOptions,
+    is_new: bool,
     /// Taken before `inner` where both are.
     manifest: Mutex<Manifest>,
     inner: Mutex<Inner>,
@@ -123,6 +124,7 @@ impl Shard {
             group,
             parts_dir,
             options,
+            is_new: manifest.is_new,
             manifest_bytes: AtomicU64::new(end),
             manifest: Mutex::new(manifest),
             inner: Mutex::new(inner),
@@ -272,6 +274,11 @@ impl Shard {
         };
     }
 
+    /// Whether it had no manifest when it was opened. Where its log has entries, it has lost that, and what they did is done again.
+    pub fn is_new(&self) -> bool {
+        self.is_new
+    }
+
     /// What stands of some parts of a table.
     pub fn standing(&self, table: TableId, parts: &[PartId]) -> Standing {
         let inner = self.lock();
@@ -282,7 +289,14 @@ impl Shard {
             jobs: inner.jobs.iter().any(|j| j.concerns(table)),
             no_room: inner.full.is_some()
                 && inner.jobs.iter().any(|j| j.table == table && matches!(j.kind, JobKind::Flush { .. })),
-            stuck: inner.jobs.iter().any(|j| j.concerns(table) && j.changes_rows() && inner.waits_for_room(j)),
+            stuck: inner
+                .jobs
+                .iter()
+                .any(|j| j.concerns(table) && j.changes_rows() && inner.waits_for(Failure::NoRoom, j)),
+            no_memory: inner
+                .jobs
+                .iter()
+                .any(|j| j.concerns(table) && j.changes_rows() && inner.waits_for(Failure::NoMemory, j)),
             taken: parts.iter().any(|p| busy.contains(p)),
             changes: inner.jobs.iter().any(|j| j.concerns(table) && j.changes_rows()),
             there: parts.iter().any(|p| known.is_some_and(|t| t.parts.contains_key(p))),

@@ -4,7 +4,7 @@
 //! needs no word of the order: the manifest keeps what a rewrite has to know of the parts that are gone. A merge loses all its parts
 //! or none, and is then void.
 
-use super::inner::{Inner, Job, JobKind, Pending};
+use super::inner::{Failure, Inner, Job, JobKind, Pending};
 use crate::manifest::{Op, Overtaken};
 use crate::part::reader::PartReader;
 use olly_types::partition::Partitions;
@@ -76,7 +76,7 @@ impl Inner {
     fn to_overtake(&self, table: TableId, parts: &[PartId]) -> Vec<PartId> {
         let waits = |j: &Job| {
             let writes_anew = matches!(j.kind, JobKind::Rewrite { .. } | JobKind::Merge { .. });
-            j.table == table && writes_anew && self.waits_for_room(j)
+            j.table == table && writes_anew && self.waits_for(Failure::NoRoom, j)
         };
         let kept = self.taken_by(|j| j.concerns(table) && !waits(j));
         let meant: HashSet<PartId> = parts.iter().copied().filter(|part| !kept.contains(part)).collect();

@@ -181,6 +181,8 @@ pub struct Standing {
     pub no_room: bool,
     /// A job that changes the table's rows waits for room. The disk need not be down to its reserve for that.
     pub stuck: bool,
+    /// One waits for memory.
+    pub no_memory: bool,
     /// Some job takes any of the parts.
     pub taken: bool,
     /// One that changes the table's rows: a rewrite, or of what is set aside.
