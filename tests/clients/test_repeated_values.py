@@ -7,6 +7,7 @@ import urllib.request
 import pytest
 from opentelemetry.proto.collector.logs.v1.logs_service_pb2 import ExportLogsServiceRequest
 
+from lib.server import QueryError
 from lib.wait import running, until
 
 BUDGET_MIB = 512
@@ -29,6 +30,15 @@ def first_bytes(server, sql, size=4 << 20):
         first = response.read(size)
     until(lambda: not running(server, "left"), what="the end of the query that was left")
     return first
+
+
+@pytest.mark.parametrize("items", ["arrayWithConstant(n, text)", "arrayMap(x -> text, range(n))", "arrayResize([text], n, text)", "[(1, arrayWithConstant(n, toLowCardinality(text)))]"])
+def test_an_array_whose_items_share_a_text_is_not_copied_beyond_the_memory(small, items):
+    for use in ("a", "toString(a)", "toJSONString(a)", "any(a)", "uniqExact(a)", "number FROM numbers(2) ORDER BY arraySlice(a, 1, n - number)"):
+        sql = f"repeat('b', 20000) AS text, {items} AS a SELECT {use}"
+        small.query(f"WITH 500 AS n, {sql}")
+        with pytest.raises(QueryError, match="Code: 241"):
+            small.query(f"WITH 50000 AS n, {sql}")
 
 
 def test_a_wide_text_in_every_row(small):

@@ -139,7 +139,7 @@ FAMILIES = [
     "SELECT * FROM format(JSONEachRow, 'a FixedString(256)', repeat(repeat('{}\\n', 1000), 10000))",
     "SELECT * FROM format(JSONEachRow, 'a FixedString(1000000)', repeat('{}\\n', 10000)) SETTINGS allow_suspicious_fixed_string_types = 1",
     """SELECT * FROM format(JSONColumns, 'a FixedString(1000000), b UInt8', concat('{"b":[', repeat('1,', 10000), '1]}')) SETTINGS allow_suspicious_fixed_string_types = 1""",
-    *(f"SELECT length(formatRow('{name}'{', a' * 20})) FROM (SELECT arrayWithConstant(50 + number, repeat('a', 1000000)) AS a FROM numbers(1))"
+    *(f"SELECT length(formatRow('{name}'{', a' * 100})) FROM (SELECT arrayWithConstant(10 + number, repeat('a', 1000000)) AS a FROM numbers(1))"
       for name in ("RowBinary", "SQLInsert", "CSV")),
 ]
 
