@@ -1,7 +1,7 @@
 //! groupArray, groupUniqArray: groups that hold values.
 
 use super::encoded::{Builder, Scratch, append, put_row, room_for};
-use super::entries::{Entries, RowKeys, hash_of};
+use super::entries::{Entries, Key, RowKeys};
 use super::groups::{Group, Grouped};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
 use crate::expr::{internal, meter, metered};
@@ -167,8 +167,8 @@ struct Distinct(Entries);
 
 impl Distinct {
     /// Whether a key is to be added.
-    fn lacks(&self, spec: &Spec, key: &[u8], hash: u64) -> bool {
-        self.0.len() < spec.0 && self.0.find(key, hash).is_none()
+    fn lacks(&self, spec: &Spec, key: Key<'_>) -> bool {
+        self.0.len() < spec.0 && self.0.find(key).is_none()
     }
 }
 
@@ -187,18 +187,18 @@ impl Group for Distinct {
         Ok((args[0].clone(), RowKeys::of(&args[0])?, Scratch::default()))
     }
     fn touch(&self, (_, keys, _): &Self::Columns, row: usize) -> u64 {
-        self.0.touch(keys.hashes[row])
+        self.0.touch(keys.key(row))
     }
     fn add(&mut self, spec: &Spec, (column, keys, scratch): &Self::Columns, row: usize) -> Result<isize> {
-        let (key, hash) = (keys.key(row), keys.hashes[row]);
-        if !self.lacks(spec, key, hash) {
+        let key = keys.key(row);
+        if !self.lacks(spec, key) {
             return Ok(0);
         }
         let mut entry = scratch.borrow_mut();
         entry.clear();
-        put_bytes(&mut entry, key);
+        put_bytes(&mut entry, key.bytes);
         put_row(&mut entry, column, row, &spec.1)?;
-        self.0.insert(hash, &entry)
+        self.0.insert(key, &entry)
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
         for start in self.0.sorted()? {
@@ -214,9 +214,9 @@ impl Group for Distinct {
         let (mut r, mut grown) = (Reader(state), 0);
         while !r.is_empty() {
             let (key, entry) = take_entry(&mut r)?;
-            let hash = hash_of(key);
-            if self.lacks(spec, key, hash) {
-                grown += self.0.insert(hash, entry)?;
+            let key = Key::of(key);
+            if self.lacks(spec, key) {
+                grown += self.0.insert(key, entry)?;
             }
         }
         Ok(grown)

@@ -21,24 +21,34 @@ pub struct Entries {
 /// Bytes that an entry takes in `starts`, with its share of the free places.
 const START_BYTES: usize = 20;
 
-pub fn hash_of(key: &[u8]) -> u64 {
-    Seeded.hash_one(key)
+/// An entry's key with its hash.
+#[derive(Clone, Copy)]
+pub struct Key<'a> {
+    pub bytes: &'a [u8],
+    hash: u64,
 }
 
-/// The keys of the rows of a column, in Arrow's row format, and their hashes.
+impl Key<'_> {
+    #[inline]
+    pub fn of(bytes: &[u8]) -> Key<'_> {
+        Key { bytes, hash: Seeded.hash_one(bytes) }
+    }
+}
+
+/// The keys of the rows of a column, in Arrow's row format.
 pub struct RowKeys {
     keys: Rows,
-    pub hashes: Vec<u64>,
+    hashes: Vec<u64>,
 }
 
 impl RowKeys {
     pub fn of(column: &ArrayRef) -> Result<RowKeys> {
         let keys = super::collect::keys(column)?;
-        Ok(RowKeys { hashes: keys.iter().map(|key| hash_of(key.data())).collect(), keys })
+        Ok(RowKeys { hashes: keys.iter().map(|key| Key::of(key.data()).hash).collect(), keys })
     }
     #[inline]
-    pub fn key(&self, row: usize) -> &[u8] {
-        self.keys.row(row).data()
+    pub fn key(&self, row: usize) -> Key<'_> {
+        Key { bytes: self.keys.row(row).data(), hash: self.hashes[row] }
     }
 }
 
@@ -71,19 +81,19 @@ impl Entries {
     }
     /// See [`super::groups::Group::touch`].
     #[inline]
-    pub fn touch(&self, hash: u64) -> u64 {
+    pub fn touch(&self, Key { hash, .. }: Key<'_>) -> u64 {
         let first = |(_, start): &(u64, usize)| self.bytes.get(*start);
         let met = self.starts.find(hash, |(own, _)| *own == hash).and_then(first);
         met.or(self.bytes.last()).map_or(0, |byte| u64::from(*byte))
     }
-    /// Where a key's entry begins. `hash`: its [`hash_of`].
+    /// Where a key's entry begins.
     #[inline]
-    pub fn find(&self, key: &[u8], hash: u64) -> Option<usize> {
-        let found = self.starts.find(hash, |(own, start)| *own == hash && self.key(*start) == key);
+    pub fn find(&self, Key { bytes, hash }: Key<'_>) -> Option<usize> {
+        let found = self.starts.find(hash, |(own, start)| *own == hash && self.key(*start) == bytes);
         found.map(|(_, start)| *start)
     }
     /// Adds the entry of a key that has none; by how many bytes the heap use grew.
-    pub fn insert(&mut self, hash: u64, entry: &[u8]) -> Result<isize> {
+    pub fn insert(&mut self, Key { hash, .. }: Key<'_>, entry: &[u8]) -> Result<isize> {
         let (before, start) = (self.heap(), self.bytes.len());
         before_growth(self.starts.len(), self.starts.capacity(), START_BYTES)?;
         append(&mut self.bytes, entry)?;

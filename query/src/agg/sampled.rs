@@ -12,6 +12,7 @@ use crate::func::wide;
 use crate::state::Reader;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
+use std::borrow::Cow;
 
 macro_rules! sampled {
     ($name:literal, $many:literal, $median:literal, $args:literal, $n:literal, $doc:literal, $infer:expr, $create:expr) => {
@@ -216,11 +217,14 @@ impl Timings {
     }
 
     /// The times that were met with their counts, by ascending time.
-    fn ascending(&self) -> Vec<(u64, u64)> {
+    fn ascending(&self) -> Cow<'_, [(u64, u64)]> {
+        if self.in_order == self.pairs.len() && self.dense.is_empty() {
+            return Cow::Borrowed(&self.pairs);
+        }
         let mut pairs = self.pairs.clone();
         pairs.extend((0u64..).zip(self.dense.iter().copied()).filter(|(_, count)| *count > 0));
         put_in_order(&mut pairs);
-        pairs
+        Cow::Owned(pairs)
     }
 
     fn rounds(&self) -> bool {
@@ -234,7 +238,7 @@ impl Timings {
 
     fn write(&self, heaviest: Heaviest, out: &mut Vec<u8>) {
         (HEAVIEST.iter().take_while(|own| **own != heaviest).count() as u8).put(out);
-        self.ascending().into_iter().for_each(|pair| pair.put(out));
+        self.ascending().iter().for_each(|pair| pair.put(out));
     }
 
     /// `counts`: its own, by ascending time.

@@ -7,7 +7,7 @@
 //! Invariant: a value without an entry was met `floor` times at most, and one with an entry from `seen` to `floor + excess` times.
 
 use super::encoded::{Scratch, put_row, room_for};
-use super::entries::{Entries, RowKeys, hash_of};
+use super::entries::{Entries, Key, RowKeys};
 use super::groups::{Group, Grouped};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
 use crate::expr::metered::{array_of, ask};
@@ -201,8 +201,8 @@ struct Counts {
 impl Counts {
     /// Adds to both counts of a key, if it has an entry.
     #[inline]
-    fn raise(&mut self, key: &[u8], hash: u64, by: [u64; 2]) -> bool {
-        let Some(start) = self.entries.find(key, hash) else { return false };
+    fn raise(&mut self, key: Key<'_>, by: [u64; 2]) -> bool {
+        let Some(start) = self.entries.find(key) else { return false };
         for (count, by) in self.entries.behind_key(start).as_chunks_mut::<8>().0.iter_mut().zip(by) {
             *count = u64::from_le_bytes(*count).wrapping_add(by).to_le_bytes();
         }
@@ -210,8 +210,8 @@ impl Counts {
     }
 
     /// By how many bytes the heap use grew.
-    fn insert(&mut self, spec: &Spec, hash: u64, entry: &[u8]) -> Result<isize> {
-        let grown = self.entries.insert(hash, entry)?;
+    fn insert(&mut self, spec: &Spec, key: Key<'_>, entry: &[u8]) -> Result<isize> {
+        let grown = self.entries.insert(key, entry)?;
         if self.entries.bytes().len() > ROOM.max(self.stayed * 3 / 2) && self.entries.len() > 2 * spec.counters {
             self.drop_rare(spec)?;
         }
@@ -223,11 +223,11 @@ impl Counts {
         let mut r = Reader(entries);
         while !r.is_empty() {
             let entry = Entry::take(&mut r, layout)?;
-            let hash = hash_of(entry.key);
-            if !self.raise(entry.key, hash, [entry.excess, entry.seen]) {
+            let key = Key::of(entry.key);
+            if !self.raise(key, [entry.excess, entry.seen]) {
                 bytes.clear();
                 Entry { order: entry.order.saturating_add(base), ..entry }.put(&mut bytes, Layout::Estimated);
-                grown += self.insert(spec, hash, &bytes)?;
+                grown += self.insert(spec, key, &bytes)?;
             }
         }
         Ok(grown)
@@ -300,20 +300,20 @@ impl Group for Counts {
         Ok((args[0].clone(), RowKeys::of(&args[0])?, args.get(1).map(natives::<u64>).transpose()?, Scratch::default()))
     }
     fn touch(&self, (_, keys, ..): &Self::Columns, row: usize) -> u64 {
-        self.entries.touch(keys.hashes[row])
+        self.entries.touch(keys.key(row))
     }
     fn add(&mut self, spec: &Spec, (column, keys, weights, scratch): &Self::Columns, row: usize) -> Result<isize> {
-        let (key, hash) = (keys.key(row), keys.hashes[row]);
+        let key = keys.key(row);
         let count = weights.as_ref().map_or(1, |w| w[row]);
-        if self.raise(key, hash, [count; 2]) {
+        if self.raise(key, [count; 2]) {
             return Ok(0);
         }
         let mut entry = scratch.borrow_mut();
         entry.clear();
         let order = self.entries.len() as u64;
-        Entry { key, excess: count, seen: count, order, value: &[] }.put(&mut entry, Layout::Estimated);
+        Entry { key: key.bytes, excess: count, seen: count, order, value: &[] }.put(&mut entry, Layout::Estimated);
         put_row(&mut entry, column, row, &spec.item)?;
-        self.insert(spec, hash, &entry)
+        self.insert(spec, key, &entry)
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
         let layout = if self.floor == 0 { Layout::Exact } else { Layout::Estimated };

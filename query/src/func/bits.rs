@@ -184,8 +184,12 @@ pub const FUNCTIONS: &[Function] = &[
                 for (i, p) in own.iter().enumerate() {
                     out.extend_from_slice(if i > 0 { b"," } else { b"" });
                     out.extend_from_slice(if signed && *p == highest { b"-" } else { b"" });
-                    // The last of 256 bits is a sign to its type.
-                    out.extend_from_slice((i256::ONE << *p as u8).to_string().trim_start_matches('-').as_bytes());
+                    match *p {
+                        ..127 => olly_types::text::write_int(1 << p, out),
+                        // The last of 256 bits is a sign to its type.
+                        _ => out
+                            .extend_from_slice((i256::ONE << *p as u8).to_string().trim_start_matches('-').as_bytes()),
+                    }
                 }
                 Ok(())
             })

@@ -4,9 +4,9 @@ use super::blend::blend;
 use super::coerce::coerce_in;
 use super::num::{changed_floats, illegal};
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::{internal, metered};
+use crate::expr::{internal, metered, repeat};
 use crate::typing::common_type;
-use arrow::array::{ArrayRef, BooleanArray};
+use arrow::array::{ArrayRef, BooleanArray, Scalar};
 use arrow::compute::kernels::cmp;
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -57,15 +57,10 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT firstNonDefault(0, 5, 3)"],
         infer: common,
         eval: |c| {
-            let default = metered::array_of(&vec![Value::blank_of(c.result); c.rows], c.result)?;
+            let default = repeat(&metered::array_of(&[Value::blank_of(c.result)], c.result)?, c.rows)?;
             // From the last one on, so that the first wins.
-            (0..c.args.len()).rev().try_fold(default, |chosen, i| {
-                let (array, ty) = (c.array(i)?, &c.types[i]);
-                let none = Value::blank_of(ty);
-                let takes = (0..c.rows).map(|row| Ok(!is_same(&value_at(&array, row, ty)?, &none)));
-                let takes = BooleanArray::from(takes.collect::<Result<Vec<bool>>>()?);
-                blend(&takes, &value(c, i)?, &chosen)
-            })
+            let choose = |chosen, i| blend(&are_given(&c.array(i)?, &c.types[i])?, &value(c, i)?, &chosen);
+            (0..c.args.len()).rev().try_fold(default, choose)
         },
         ..FUNCTION
     },
@@ -78,6 +73,17 @@ fn is_flat(ty: &Type) -> bool {
 
 fn common(args: &[Arg]) -> Result<Type> {
     common_type(&args.iter().map(|a| a.ty.clone()).collect::<Vec<_>>())
+}
+
+/// Which values are not the default of their type.
+fn are_given(values: &ArrayRef, ty: &Type) -> Result<BooleanArray> {
+    let none = Value::blank_of(ty);
+    if is_flat(ty) {
+        // Arrow too tells -0 from 0.
+        return cmp::neq(values, &Scalar::new(metered::array_of(&[none], ty)?)).map_err(internal);
+    }
+    let given = (0..values.len()).map(|row| Ok(!is_same(&value_at(values, row, ty)?, &none)));
+    Ok(BooleanArray::from(given.collect::<Result<Vec<bool>>>()?))
 }
 
 /// Whether values are the same bytes: -0 is not 0.

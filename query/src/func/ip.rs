@@ -4,7 +4,7 @@ use super::hash::fixed_array;
 use super::num::*;
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::metered::array_of;
+use crate::agg::groups::tuples;
 use arrow::array::{ArrayRef, FixedSizeBinaryArray, UInt32Array};
 use olly_types::text::{parse_ipv4, parse_ipv6, write_ipv4, write_ipv6};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -226,15 +226,9 @@ pub const FUNCTIONS: &[Function] = &[
         },
         eval: |c| {
             let (n, bits) = (natives::<u32>(&c.array(0)?)?, vals::<u8>(c, 1)?);
-            let values: Vec<Value> = n
-                .into_iter()
-                .enumerate()
-                .map(|(r, n)| {
-                    let low = u32::MAX.checked_shr(u32::from(bits.get(r))).unwrap_or(0);
-                    Value::Tuple([Value::UInt(u64::from(n & !low)), Value::UInt(u64::from(n | low))].into())
-                })
-                .collect();
-            array_of(&values, c.result)
+            let low = |row: usize| u32::MAX.checked_shr(u32::from(bits.get(row))).unwrap_or(0);
+            let (first, last) = n.iter().enumerate().map(|(row, n)| (n & !low(row), n | low(row))).unzip();
+            tuples(c.result, vec![array::<u32>(first), array::<u32>(last)])
         },
         ..BASE
     },
@@ -253,14 +247,11 @@ pub const FUNCTIONS: &[Function] = &[
         },
         eval: |c| {
             let (t, bits) = (Texts::of(c, 0)?, vals::<u8>(c, 1)?);
-            let values: Vec<Value> = (0..c.rows)
-                .map(|r| {
-                    let n = <[u8; 16]>::try_from(t.get(r)).map_or(0, u128::from_be_bytes);
-                    let low = u128::MAX.checked_shr(u32::from(bits.get(r))).unwrap_or(0);
-                    Value::Tuple([Value::bytes((n & !low).to_be_bytes()), Value::bytes((n | low).to_be_bytes())].into())
-                })
-                .collect();
-            array_of(&values, c.result)
+            let n = |row: usize| <[u8; 16]>::try_from(t.get(row)).map_or(0, u128::from_be_bytes);
+            let low = |row: usize| u128::MAX.checked_shr(u32::from(bits.get(row))).unwrap_or(0);
+            let first = fixed_array(16, (0..c.rows).map(|row| (n(row) & !low(row)).to_be_bytes()))?;
+            let last = fixed_array(16, (0..c.rows).map(|row| (n(row) | low(row)).to_be_bytes()))?;
+            tuples(c.result, vec![first, last])
         },
         ..BASE
     },

@@ -1,12 +1,13 @@
 //! Several constant needles searched in a text at once: whether, which and where they are found.
 
+use super::array::{bounds, item, list_of};
 use super::character_steps::count;
+use super::coerce::coerce;
 use super::num::{array, flags, illegal};
 use super::text::{Texts, put_mapped, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
-use arrow::array::ArrayRef;
+use arrow::array::{ArrayRef, ListArray};
 use memchr::memmem::Finder;
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::StringSearch, arity: (2, 2), ..FUNCTION };
@@ -166,19 +167,21 @@ pub(super) fn searchable(args: &[Arg], name: &str) -> Result<()> {
     Err(Error::new(Code::IllegalColumn, text))
 }
 
-/// The needles of a row, or of all where they are constant; None for those that are never found.
-fn needles(call: &Call<'_>, row: usize, letters: Letters) -> Result<Vec<Option<Vec<u8>>>> {
-    let list = match (&call.args[1], call.constant(1)?) {
-        (_, Some(list)) => list,
-        (super::Column::Array(lists), None) => value_at(lists, row, &call.types[1])?,
-        _ => Value::Null,
-    };
-    let Value::Array(needles) = list else { return Err(illegal(&call.types[1], "multiSearchAny")) };
+/// The needles where they are constant; None for those that are never found.
+fn needles(call: &Call<'_>, letters: Letters) -> Result<Vec<Option<Vec<u8>>>> {
+    let Some(Value::Array(needles)) = call.constant(1)? else { return Err(illegal(&call.types[1], "multiSearchAny")) };
     Ok(needles
         .iter()
         .filter_map(Value::as_bytes)
         .map(|n| letters.finds(n).then(|| letters.folded(n, &mut Vec::new()).to_vec()))
         .collect())
+}
+
+/// The needles where each row has its own: the lists, and the texts of all.
+fn own_needles(call: &Call<'_>) -> Result<(ListArray, Texts)> {
+    let (lists, ty) = (list_of(call, 1)?, item(&call.types[1], "multiSearchAny")?);
+    let plain = coerce(lists.values(), &ty, ty.without_low_cardinality())?;
+    Ok((lists, Texts::of_column(&plain)?))
 }
 
 fn any(call: &Call<'_>, letters: Letters) -> Result<ArrayRef> {
@@ -190,7 +193,7 @@ fn any(call: &Call<'_>, letters: Letters) -> Result<ArrayRef> {
     let ascii = letters.any_case && !letters.utf8;
     let automaton = aho_corasick::AhoCorasick::builder()
         .ascii_case_insensitive(ascii)
-        .build(needles(call, 0, letters)?.into_iter().flatten())
+        .build(needles(call, letters)?.into_iter().flatten())
         .map_err(|e| Error::new(Code::BadArguments, e.to_string()))?;
     let mut folded = Vec::new();
     let found = |row| {
@@ -204,25 +207,30 @@ fn any(call: &Call<'_>, letters: Letters) -> Result<ArrayRef> {
 /// For each row what `of` makes of the places where each needle is found in its text, from 1 on; 0 where it is not.
 fn places<T>(call: &Call<'_>, letters: Letters, mut of: impl FnMut(&[u64]) -> T) -> Result<Vec<T>> {
     let texts = Texts::of(call, 0)?;
-    let constant = if call.is_const(1) { needles(call, 0, letters)? } else { Vec::new() };
+    let constant = if call.is_const(1) { needles(call, letters)? } else { Vec::new() };
     let finders: Vec<Option<Finder<'_>>> = constant.iter().map(|n| n.as_ref().map(Finder::new)).collect();
-    let (mut out, mut at, mut folded) = (Vec::with_capacity(call.rows), Vec::new(), Vec::new());
+    let own = (!call.is_const(1)).then(|| own_needles(call)).transpose()?;
+    let (mut out, mut at) = (Vec::with_capacity(call.rows), Vec::new());
+    let (mut folded, mut folded_needle) = (Vec::new(), Vec::new());
     for row in 0..call.rows {
         if row % 256 == 255 {
             crate::expr::meter::tick()?;
         }
         let s = letters.folded(texts.get(row), &mut folded);
-        let place = |finder: Option<&Finder<'_>>| match finder.and_then(|finder| finder.find(s)) {
+        let place = |found: Option<usize>| match found {
             Some(_) if s.is_empty() => 0,
             Some(at) if letters.utf8 => count(s.get(..at).unwrap_or_default()) as u64 + 1,
             Some(at) => at as u64 + 1,
             None => 0,
         };
         at.clear();
-        if call.is_const(1) {
-            at.extend(finders.iter().map(|finder| place(finder.as_ref())));
-        } else {
-            at.extend(needles(call, row, letters)?.iter().map(|n| place(n.as_ref().map(Finder::new).as_ref())));
+        at.extend(finders.iter().map(|finder| place(finder.as_ref().and_then(|finder| finder.find(s)))));
+        if let Some((lists, needles)) = &own {
+            let (from, to) = bounds(lists, row);
+            for needle in (from..to).map(|i| needles.get(i as usize)) {
+                let sought = letters.finds(needle).then(|| letters.folded(needle, &mut folded_needle));
+                at.push(place(sought.and_then(|sought| memchr::memmem::find(s, sought))));
+            }
         }
         out.push(of(&at));
     }

@@ -29,12 +29,16 @@ impl Texts {
         if let Some(ty) = call.types.get(i).filter(|t| t.is_enum()) {
             array = super::coerce::coerce(&array, ty, &Type::String)?;
         }
+        Ok(Texts { constant, ..Texts::of_column(&array)? })
+    }
+    /// Of a carrier of String or FixedString.
+    pub fn of_column(array: &ArrayRef) -> Result<Texts> {
         let values = match (array.as_binary_view_opt(), array.as_fixed_size_binary_opt()) {
             (Some(views), _) => Values::Views(views.clone()),
             (_, Some(fixed)) => Values::Fixed(fixed.clone()),
             _ => return Err(super::num::not_of(array.data_type(), "a string")),
         };
-        Ok(Texts { values, constant })
+        Ok(Texts { values, constant: false })
     }
     /// Bytes of all its texts: about what a result takes that is much like them.
     pub fn bytes(&self) -> usize {

@@ -2,7 +2,7 @@
 
 use super::{COMBINATOR, Combinator};
 use crate::agg::encoded::{Builder, put_column, put_row};
-use crate::agg::entries::{Entries, hash_of};
+use crate::agg::entries::{Entries, Key};
 use crate::agg::groups::{TOUCHED, before_growth};
 use crate::agg::number_set::NumberSet;
 use crate::agg::{States, take_first};
@@ -59,11 +59,11 @@ impl Keeper for Rows {
         let rows = self.0.convert_columns(args).map_err(internal)?;
         let (mut entry, mut grown) = (Vec::new(), 0);
         for (row, group) in rows.iter().zip(groups) {
-            let hash = hash_of(row.data());
-            if let Some(seen) = all.get_mut(*group as usize).filter(|seen| seen.find(row.data(), hash).is_none()) {
+            let key = Key::of(row.data());
+            if let Some(seen) = all.get_mut(*group as usize).filter(|seen| seen.find(key).is_none()) {
                 entry.clear();
                 put_bytes(&mut entry, row.data());
-                grown += seen.insert(hash, &entry)? as usize;
+                grown += seen.insert(key, &entry)? as usize;
             }
         }
         Ok(grown)
