@@ -18,7 +18,7 @@ TABLES = [
        SELECT number AS n, cityHash64(n) % 100000 AS k, repeat(toString(n + 1000000), if(k < 1500, 5700, 1)) AS v FROM numbers(200000) SETTINGS max_block_size = 8000""",
     # No merge folds the rows of a key, which are in several partitions.
     """CREATE TABLE spilling.versions ENGINE = ReplacingMergeTree(r) PARTITION BY n % 3 ORDER BY k AS
-       SELECT n, r, toString(n % 400000) AS k, repeat(k, 10) AS v FROM spilling.t WHERE n < 900000""",
+       SELECT n, r, toString(n % 100000) AS k, repeat(toString(n), 100) AS v FROM spilling.t WHERE n < 220000""",
 ]
 KEYS = [
     "toInt8(r)", "toInt64(intHash64(n))", "toFloat32(toInt8(r) / (n % 5))", "nullIf(r % 9, 3)", "toDecimal128(toInt16(r), 2)", "toInt256(toInt8(r))",
@@ -116,11 +116,18 @@ def test_a_sort_that_brings_its_wide_rows_together(ours, theirs, rows, threads, 
     assert is_equal
 
 
-@pytest.mark.parametrize("threads, mib", [(2, 48), (8, 100)])
+@pytest.mark.parametrize("threads, mib", [(2, 48), (2, 64), (8, 128)])
 def test_final_sorts_the_rows_that_it_cannot_keep(ours, theirs, threads, mib):
+    """Under the first limit their number says so; under the others their width, while they are read."""
     sql = "SELECT count(), sum(cityHash64(*)) FROM spilling.versions FINAL"
     assert ours(sql, max_threads=threads, **NO_DISK) == theirs(sql)
     assert spilled(ours, sql, max_threads=threads, max_memory_usage=mib * MIB) == theirs(sql)
+
+
+def test_rows_of_final_that_tie_stand_in_the_order_of_their_key(ours, theirs):
+    """So pages of them lack no row."""
+    page = "SELECT k FROM spilling.versions FINAL ORDER BY length(k){} LIMIT 10 OFFSET 50000"
+    assert ours(page.format(""), max_threads=4) == theirs(page.format(", k"))
 
 
 @pytest.mark.parametrize("threads, mib", [(8, 128), (8, 256), (16, 512)])

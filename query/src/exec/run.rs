@@ -53,7 +53,7 @@ impl Planned {
         }
         let state = state(env, &bound.plan)?;
         if state.config().target_partitions() > 1 {
-            bound.plan.free_folds_of_order();
+            bound.plan.free_folds_of_order(&|rows| super::sort::may_keep(env, rows));
         }
         let mut lower = Lower::new(env);
         let (plan, before_aggregation) = (lower.bound(bound)?, lower.before_aggregation.take());

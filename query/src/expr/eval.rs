@@ -236,7 +236,7 @@ pub fn eval_call(
 /// The items of one array may all be views of one long text. Most who take an array copy it item by item, as a text, a key or a state,
 /// before they know what that takes; and where rows can be parted, one row cannot. So it is made only where its copies would fit.
 fn room_for_copies(arrays: &ArrayRef) -> Result<()> {
-    const COPIES: u64 = 4;
+    const COPIES: u64 = 2;
     if spread_bytes(arrays, 0, arrays.len()) <= limits::ROW_BYTES {
         return Ok(());
     }

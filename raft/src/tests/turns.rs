@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use futures::FutureExt as _;
 use olly_env::sim::SimDisk;
+use olly_types::budget::Budget;
 use olly_types::command::{Aside, Rewrite, Section, Staging};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::{Patience, Proposer as _, Settle, SnapshotSource as _};
@@ -18,6 +19,7 @@ use crate::write::Ports;
 /// A node with one table, on a disk of which 8 MiB are kept in reserve.
 struct Node {
     disk: SimDisk,
+    budget: Arc<Budget>,
     ports: Ports,
     client: Runner,
     schema: Arc<TableSchema>,
@@ -27,7 +29,9 @@ struct Node {
 fn beside_jobs<F: Future<Output = ()>>(statements: impl FnOnce(Node) -> F) {
     let disk = SimDisk::new();
     runtime().block_on(async {
+        let mut budget = None;
         let reserve = |o: &mut Options| {
+            budget = Some(Arc::clone(&o.budget));
             o.reserved_disk_bytes = 8 << 20;
             o.shards.as_mut().unwrap().reserved_disk_bytes = 8 << 20;
         };
@@ -44,7 +48,7 @@ fn beside_jobs<F: Future<Output = ()>>(statements: impl FnOnce(Node) -> F) {
         };
         tokio::select! {
             biased;
-            () = statements(Node { disk: disk.clone(), ports, client, schema }) => {}
+            () = statements(Node { disk: disk.clone(), budget: budget.unwrap(), ports, client, schema }) => {}
             () = jobs => {}
         }
     });
@@ -161,9 +165,35 @@ fn a_rewrite_that_does_not_fit_above_the_reserve_is_refused_and_keeps_nobody_wai
     beside_a_rewrite_without_room(false);
 }
 
+#[test]
+fn a_rewrite_without_memory_says_so_until_it_has_some() {
+    beside_jobs(|Node { budget, ports, mut client, schema, .. }| async move {
+        let (engine, table) = (&ports.engine, schema.id);
+        client.step(Op::Write { group: 1, table: 0, rows: 100, bytes: 100 }).await.unwrap();
+        let _quiet = engine.run_settle(table, Settle::AllRows).await.unwrap();
+        let parts = engine.data[0].data().unwrap().store.parts_of(table);
+        let taken = parts.iter().map(|part| (part.id, RowSet::from_bytes(&[1]))).collect();
+        let commands = vec![(GroupId(1), Rewrite { table, taken, rows: Vec::new(), staging: Staging::None })];
+        let mut all = budget.empty();
+        all.force(budget.limit());
+        let others = async {
+            while ports.hindrance(table).is_none() {
+                assert_eq!(engine.data[0].data().unwrap().store.parts_of(table)[0].rows, 100, "it has found memory");
+                tokio::task::yield_now().await;
+            }
+            assert_eq!(ports.hindrance(table).map(|e| e.code), Some(Code::MemoryLimitExceeded));
+            drop(all);
+        };
+        let mutation = async { assert_eq!(engine.run_rewrites(TenantId(0), commands).await, [Ok(true)]) };
+        tokio::join!(mutation, others);
+        assert!(ports.hindrance(table).is_none());
+        assert_eq!(ids(&ports, table).len(), 99);
+    });
+}
+
 /// The table is truncated, or its partitions are dropped.
 fn beside_a_rewrite_without_room(truncates: bool) {
-    beside_jobs(|Node { disk, ports, mut client, schema }| async move {
+    beside_jobs(|Node { disk, ports, mut client, schema, .. }| async move {
         let (engine, table) = (&ports.engine, schema.id);
         for _ in 0..2 {
             client.step(Op::Write { group: 1, table: 0, rows: 100, bytes: 100 }).await.unwrap();

@@ -284,21 +284,17 @@ impl Shard {
         let inner = self.lock();
         let busy = inner.busy(table);
         let known = inner.tables.get(&table);
+        let changing = || inner.jobs.iter().filter(|j| j.concerns(table) && j.changes_rows());
+        let waits_for = |failure| changing().any(|j| inner.waits_for(failure, j));
         Standing {
             settled: parts.iter().filter_map(|p| known?.parts.get(p)).any(|p| inner.keeps(table, p)),
             jobs: inner.jobs.iter().any(|j| j.concerns(table)),
             no_room: inner.full.is_some()
                 && inner.jobs.iter().any(|j| j.table == table && matches!(j.kind, JobKind::Flush { .. })),
-            stuck: inner
-                .jobs
-                .iter()
-                .any(|j| j.concerns(table) && j.changes_rows() && inner.waits_for(Failure::NoRoom, j)),
-            no_memory: inner
-                .jobs
-                .iter()
-                .any(|j| j.concerns(table) && j.changes_rows() && inner.waits_for(Failure::NoMemory, j)),
+            stuck: waits_for(Failure::NoRoom),
+            no_memory: waits_for(Failure::NoMemory),
             taken: parts.iter().any(|p| busy.contains(p)),
-            changes: inner.jobs.iter().any(|j| j.concerns(table) && j.changes_rows()),
+            changes: changing().next().is_some(),
             there: parts.iter().any(|p| known.is_some_and(|t| t.parts.contains_key(p))),
         }
     }

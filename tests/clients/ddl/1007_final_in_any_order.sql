@@ -1,4 +1,4 @@
--- FINAL below groups and sorts finds the latest row of each key without a sort. The setting gives small tables the plans of large ones.
+-- FINAL below groups finds the latest row of each key without a sort. The setting gives small tables the plans of large ones.
 SET merge_tree_min_rows_for_concurrent_read = 0, max_threads = 2, optimize_on_insert = 0;
 CREATE TABLE v (k LowCardinality(String), n Int32, version UInt8, gone UInt8, s String, m Map(String, UInt8)) ENGINE = ReplacingMergeTree(version, gone) ORDER BY (k, n)
     SETTINGS max_bytes_to_merge_at_max_space_in_pool = 1;
@@ -7,7 +7,6 @@ INSERT INTO v SELECT concat(repeat('k', number % 3 * 7), toString(number % 7)), 
 SELECT count(), sum(cityHash64(*)) FROM v FINAL;
 SELECT count() FROM v FINAL;
 SELECT k, count(), max(s) FROM v FINAL WHERE n < 0 AND version > 1 GROUP BY k ORDER BY k;
-SELECT * FROM v FINAL ORDER BY s DESC LIMIT 3;
 SELECT a, count() FROM v FINAL ARRAY JOIN m.values AS a GROUP BY a ORDER BY a;
 -- What does not fit is sorted after all: from the first batch on, and behind some.
 SELECT count(), sum(cityHash64(*)) FROM v FINAL SETTINGS max_bytes_before_external_sort = 1, max_bytes_ratio_before_external_sort = 0;

@@ -4,15 +4,17 @@
 //! Invariant: only a row goes that has a later one of its key. So what is left can be sorted and folded as all would have been, which is
 //! done where it does not fit into memory.
 
-use super::Sort;
 use super::batches::coalesced;
 use super::keys::{BATCH_ROWS, Compared};
+use super::{SPILL_SHARE, Sort};
 use crate::exec::batch_size::sliced;
 use crate::exec::gather::bytes;
 use crate::exec::held::shortened;
 use crate::exec::node::Batches;
 use crate::exec::own::owned;
 use crate::exec::slots::{AHEAD, Slots, UNKNOWN, short_hash};
+use crate::exec::{QueryEnv, small};
+use crate::plan::Plan;
 use crate::plan::udf::to_df;
 use arrow::array::{BooleanArray, BooleanBufferBuilder, RecordBatch};
 use arrow::compute::filter_record_batch;
@@ -24,6 +26,13 @@ use olly_types::budget::Reservation;
 /// A row's number is that of its batch, and in so many bits its place there.
 const ROW_BITS: u32 = BATCH_ROWS.ilog2();
 const MOST_BATCHES: usize = (UNKNOWN >> ROW_BITS) as usize;
+
+/// Whether [`latest`] may be expected to keep all rows of a plan. Where it cannot they are sorted on one thread, and by another plan on all.
+pub(in crate::exec) fn may_keep(env: &QueryEnv, rows: &Plan) -> bool {
+    /// Of a narrow one, with its keys and its slot.
+    const ROW_BYTES: u64 = 100;
+    small::read(env, rows, false).is_some_and(|rows| rows.saturating_mul(ROW_BYTES) <= env.memory.limit() / SPILL_SHARE)
+}
 
 /// What became of the rows.
 pub(in crate::exec) enum Latest {
@@ -47,7 +56,8 @@ pub(in crate::exec) async fn latest(sort: &Sort, input: Batches, keys: usize) ->
         of_keys += compared.bytes(batch.num_rows());
         of_batches += bytes(&batch);
         let own = sort.env.memory.reserve(bytes(&batch));
-        let fits = held.resize(of_keys + rows.slots.bytes() as u64).is_ok() && kept.len() < MOST_BATCHES;
+        // The table may double with this batch.
+        let fits = held.resize(of_keys + 2 * rows.slots.bytes() as u64).is_ok() && kept.len() < MOST_BATCHES;
         let all = held.bytes() + of_batches;
         let Some(own) = own.ok().filter(|_| fits && all <= most && !sort.is_memory_short(all)) else {
             return Ok(Latest::Among(rows.left_of(kept).chain(stream::iter([Ok(batch)])).chain(input).boxed()));

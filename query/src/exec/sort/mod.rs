@@ -14,7 +14,7 @@ mod latest;
 mod merge;
 
 pub(super) use keys::words;
-pub(super) use latest::{Latest, latest};
+pub(super) use latest::{Latest, latest, may_keep};
 
 use super::QueryEnv;
 use super::batch_size::sliced;
