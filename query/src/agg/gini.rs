@@ -13,7 +13,7 @@ use std::marker::PhantomData;
 pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "gini",
-        wide_as_floats: true,
+        wide_as_floats: 1,
         syntax: "gini(x)",
         description: "Gini's coefficient: 0 where all values are equal, up to 1 where one has everything.",
         examples: &["SELECT round(gini(number), 9) FROM numbers(10)"],

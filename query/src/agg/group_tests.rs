@@ -17,7 +17,7 @@ const TWO: Aggregate = Aggregate { arity: (2, 2), ..AGGREGATE };
 pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "analysisOfVariance",
-        wide_as_floats: true,
+        wide_as_floats: 1,
         aliases: &["anova"],
         case_insensitive: true,
         syntax: "analysisOfVariance(x, sample)",
@@ -41,7 +41,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "kolmogorovSmirnovTest",
-        wide_as_floats: true,
+        wide_as_floats: 1,
         case_insensitive: true,
         parameters: (0, 2),
         syntax: "kolmogorovSmirnovTest[(alternative[, method])](x, sample)",
@@ -59,7 +59,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "meanZTest",
-        wide_as_floats: true,
+        wide_as_floats: 1,
         parameters: (0, usize::MAX),
         syntax: "meanZTest(variance_x, variance_y, confidence)(x, sample)",
         description: "z-test of whether two samples of known variances have the same mean.",

@@ -11,7 +11,7 @@ use crate::state::Reader;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 
-const TWO: Aggregate = Aggregate { arity: (2, 2), wide_as_floats: true, ..AGGREGATE };
+const TWO: Aggregate = Aggregate { arity: (2, 2), wide_as_floats: 1, ..AGGREGATE };
 
 macro_rules! t_test {
     ($name:literal, $args:literal, $kind:ident, $doc:literal, $example:literal) => {
@@ -34,6 +34,7 @@ macro_rules! t_test {
 pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "rankCorr",
+        wide_as_floats: 2,
         syntax: "rankCorr(x, y)",
         description: "Spearman's correlation: that of the ranks.",
         examples: &["SELECT rankCorr(number, number * number) FROM numbers(10)"],

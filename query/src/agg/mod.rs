@@ -187,8 +187,9 @@ pub struct Aggregate {
     pub type_name: TypeName,
     /// Whether an Enum's values count as their numbers.
     pub enums: bool,
-    /// Whether it is given integers of 128 and 256 bits as Float64, in which it computes anyway.
-    pub wide_as_floats: bool,
+    /// So many first arguments it is given as Float64 where they are integers of 128 or 256 bits: it computes in floats anyway. Not one
+    /// that tells a sample, of which ClickHouse reads the lowest bits.
+    pub wide_as_floats: usize,
     /// Type of the result from parameters and argument types (without Nullable, unless `nulls` is Own).
     pub infer: fn(&[Value], &[Type]) -> Result<Type>,
     /// New states for parameters and argument types.
@@ -198,14 +199,15 @@ pub struct Aggregate {
 }
 
 impl Aggregate {
-    /// An argument's type as `infer` and `create` see it.
-    fn seen(&self, ty: &Type) -> Type {
-        match ty.unnamed() {
+    /// The types of arguments as `infer` and `create` see them.
+    fn seen(&self, types: &[Type]) -> Vec<Type> {
+        let seen = |(place, ty): (usize, &Type)| match ty.unnamed() {
             Type::Enum8(_) if self.enums => Type::Int8,
             Type::Enum16(_) if self.enums => Type::Int16,
-            wide if self.wide_as_floats && wide.is_wide_integer() => Type::Float64,
+            wide if place < self.wide_as_floats && wide.is_wide_integer() => Type::Float64,
             plain => plain.clone(),
-        }
+        };
+        types.iter().enumerate().map(seen).collect()
     }
 }
 
@@ -228,7 +230,7 @@ pub const AGGREGATE: Aggregate = Aggregate {
     block_search: None,
     type_name: TypeName::Lost,
     enums: false,
-    wide_as_floats: false,
+    wide_as_floats: 0,
     infer: |_, _| Err(olly_types::Error::new(olly_types::Code::LogicalError, "aggregate declared without infer")),
     create: |_, _| Err(olly_types::Error::new(olly_types::Code::LogicalError, "aggregate declared without create")),
     window: None,

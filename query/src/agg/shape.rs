@@ -30,7 +30,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "histogram",
-        wide_as_floats: true,
+        wide_as_floats: 1,
         nulls: AggregateNulls::SkipPlain,
         parameters: (1, 1),
         syntax: "histogram(bins)(x)",

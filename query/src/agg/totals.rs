@@ -46,7 +46,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "regr_count",
-        wide_as_floats: true,
+        wide_as_floats: 2,
         case_insensitive: true,
         arity: (2, 2),
         nulls: AggregateNulls::SkipPlain,
@@ -59,7 +59,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "simpleLinearRegression",
-        wide_as_floats: true,
+        wide_as_floats: 2,
         arity: (2, 2),
         syntax: "simpleLinearRegression(x, y)",
         description: "Slope and constant of the line that fits the points best.",
@@ -70,7 +70,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "exponentialMovingAverage",
-        wide_as_floats: true,
+        wide_as_floats: 2,
         arity: (2, 2),
         parameters: (0, 1),
         syntax: "exponentialMovingAverage(half_decay)(x, time)",

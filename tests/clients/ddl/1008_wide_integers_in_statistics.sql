@@ -6,7 +6,9 @@ SELECT avgWeighted(i, n), avgWeighted(i, -n), avgWeighted(maybe, 2) FROM w;
 SELECT histogram(2)(maybe), histogram(20)(s), regr_count(i, maybe), round(gini(u), 9), round(gini(maybe), 9) FROM w;
 SELECT round(simpleLinearRegression(s, maybe).1, 9), round(exponentialMovingAverage(5)(maybe, s), 9), round(rankCorr(i, u), 9) FROM w;
 SELECT round(studentTTest(i, n % 2).1, 9), round(welchTTest(u, n % 2).1, 9), round(meanZTest(0.7, 0.45, 0.95)(maybe, n % 2).1, 9), round(analysisOfVariance(s, n % 3).1, 9) FROM w;
-SELECT round(mannWhitneyUTest(i, n % 2).1, 9), round(kolmogorovSmirnovTest(u, n % 2).1, 9), round(studentTTest(n, s % 2).1, 9), round(mannWhitneyUTest(n, s % 2).1, 9) FROM w;
+SELECT round(mannWhitneyUTest(i, n % 2).1, 9), round(kolmogorovSmirnovTest(u, n % 2).1, 9) FROM w;
+-- ours: Illegal type UInt256
+SELECT mannWhitneyUTest(n, u + n % 2) FROM w;
 SELECT round(studentTTestOneSample(s, 4).1, 9) FROM w;
 SELECT analysisOfVariance(n, s) FROM w;
 SELECT round(rankCorrMerge(x), 9), toTypeName(any(x)) FROM (SELECT rankCorrState(i, s) AS x FROM w GROUP BY n % 2);

@@ -347,7 +347,7 @@ impl Combined {
             };
             return Err(Error::new(code, text));
         }
-        let plain: Vec<Type> = types.iter().map(|t| base.seen(t)).collect();
+        let plain = base.seen(types);
         let result = (base.infer)(parameters, &plain)?;
         // What gives the argument's own type gives it with its name.
         let keeps = |ty: &Type| match base.type_name {
@@ -369,9 +369,8 @@ impl Combined {
         match &**self {
             Combined::With(c, inner) => (c.create)(inner, parameters, types),
             Combined::Plain(base) => {
-                let plain: Vec<Type> = types.iter().map(|t| base.seen(t)).collect();
-                let states = (base.create)(parameters, &plain)?;
-                Ok(if base.wide_as_floats { around::given_floats(states, types) } else { states })
+                let states = (base.create)(parameters, &base.seen(types))?;
+                Ok(if base.wide_as_floats > 0 { around::given_floats(states, types) } else { states })
             }
         }
     }
