@@ -170,15 +170,18 @@ fn uncompressed_bytes(cx: &SystemContext<'_>, t: &TableSchema) -> Option<u64> {
     Some(uncompressed + bytes.saturating_sub(on_disk))
 }
 
-/// The rows and bytes that a table has itself, a view in the table that was made for it, or a Merge table in its tables; `merged`: those
+/// A table's rows, where ClickHouse knows them, and its bytes.
+type Totals = (Option<u64>, u64);
+
+/// Those that a table has itself, a view in the table that was made for it, or a Merge table in its tables; `merged`: those
 /// of the Merge and Buffer tables on the way.
 fn totals_of(
     cx: &SystemContext<'_>,
     t: &TableSchema,
-    merged: &mut HashMap<olly_types::TableId, Option<(u64, u64)>>,
-) -> Option<(u64, u64)> {
+    merged: &mut HashMap<olly_types::TableId, Option<Totals>>,
+) -> Option<Totals> {
     match t.engine {
-        Engine::Null => Some((0, 0)),
+        Engine::Null => Some((Some(0), 0)),
         Engine::MaterializedView => {
             let inner = inner_of(&*cx.engine.catalog, t)?;
             totals_of(cx, &inner, merged)
@@ -188,7 +191,7 @@ fn totals_of(
             let target = t.view.as_ref()?.target.as_ref()?;
             let totals = totals_of(cx, &*cx.engine.catalog.table(&target.database, &target.name)?, merged);
             merged.remove(&t.id);
-            totals.map(|(rows, _)| (rows, 0))
+            totals.map(|(rows, _)| (rows.or(Some(0)), 0))
         }
         Engine::Merge => {
             if let Some(known) = merged.get(&t.id) {
@@ -196,18 +199,26 @@ fn totals_of(
             }
             // One that leads back to itself has none.
             merged.insert(t.id, None);
-            let mut sum = (0u64, 0u64);
+            let mut sum: Totals = (Some(0), 0);
             for table in tables_of_merge(&*cx.engine.catalog, t)? {
                 let (rows, bytes) = totals_of(cx, &table, merged)?;
-                sum = (sum.0.saturating_add(rows), sum.1.saturating_add(bytes));
+                sum = (sum.0.zip(rows).map(|(sum, rows)| sum.saturating_add(rows)), sum.1.saturating_add(bytes));
             }
             merged.insert(t.id, Some(sum));
             Some(sum)
         }
         Engine::File => None,
-        _ if t.engine.has_rows() => cx.engine.snapshots.totals(cx.session.tenant.tenant, with_rows(cx, t)),
+        _ if t.engine.has_rows() => {
+            let totals = cx.engine.snapshots.totals(cx.session.tenant.tenant, with_rows(cx, t));
+            totals.map(|(rows, bytes)| (known_rows(t, rows), bytes))
+        }
         _ => None,
     }
+}
+
+/// ClickHouse's TinyLog does not know them.
+fn known_rows(t: &TableSchema, rows: u64) -> Option<u64> {
+    (t.engine != Engine::TinyLog).then_some(rows)
 }
 
 /// A table's row; `rows`: those that a temporary table has, which is no other's.
@@ -224,7 +235,9 @@ fn table_row(
     let own_data = t.engine.has_rows() && t.engine != Engine::Memory && rows.is_none();
     let totals = match rows {
         Some(_) if t.engine == Engine::View => None,
-        Some(r) => Some((r.rows as u64, r.columns.iter().map(|(_, a)| olly_types::batch::value_bytes(a)).sum())),
+        Some(r) => {
+            Some((known_rows(t, r.rows as u64), r.columns.iter().map(|(_, a)| olly_types::batch::value_bytes(a)).sum()))
+        }
         None => totals_of(cx, t, &mut HashMap::new()),
     };
     let views = if rows.is_some() { Vec::new() } else { cx.engine.catalog.views_of(&t.database, &t.name) };
@@ -261,8 +274,7 @@ fn table_row(
         s(&t.sampling_key_text),
         list(kinds.into_iter().map(s).collect()),
         s(if merge_tree { "default" } else { "" }),
-        // ClickHouse's TinyLog does not know them.
-        count(totals.map(|(rows, _)| rows).filter(|_| t.engine != Engine::TinyLog)),
+        count(totals.and_then(|(rows, _)| rows)),
         count(totals.map(|(_, bytes)| bytes)),
         count(merge_tree.then_some(parts)),
         count(merge_tree.then_some(parts)),

@@ -1,13 +1,12 @@
 //! States of sum, avg and avgWeighted.
 
-use super::combinator::{feeding, filter_rows, finishing, given_floats};
+use super::combinator::{filter_rows, finishing, narrowing};
 use super::float_sums::{Closing, FloatSums, Sum, updates_by_add};
 use super::groups::tuples;
 use super::simple::Count;
 use super::{States, Summation, take_first};
 use crate::func::num::{array, borrowed, decimal_array, illegal, natives, overflow, ten_to, wides};
 use crate::func::real::Real;
-use crate::func::wide;
 use crate::state::Reader;
 use arrow::array::{ArrayRef, BooleanArray};
 use olly_types::{Result, Type, Value};
@@ -321,15 +320,8 @@ impl AvgWeighted {
     /// `types`: of values and weights. Wide weights count as floats; by other integers a wide value keeps its lowest 64 bits.
     pub fn states(types: &[Type]) -> Box<dyn States> {
         let weights = if types[1].is_wide_integer() { Type::Float64 } else { types[1].clone() };
-        let (values, is_cut) = (types[0].clone(), types[0].is_wide_integer() && !weights.is_float());
-        let states = Box::new(AvgWeighted { weights, groups: Vec::new() });
-        if !is_cut {
-            return given_floats(states, types);
-        }
-        feeding(states, move |states, args, groups, total| {
-            let lowest = wide::numbers(&args[0], &values)?.iter().map(|n| n.as_i128() as u64).collect();
-            states.update(&[array::<u64>(lowest), args[1].clone()], groups, total)
-        })
+        let seen = [weights.clone(), weights.clone()];
+        narrowing(Box::new(AvgWeighted { weights, groups: Vec::new() }), types, &seen)
     }
     fn add(&self, a: u64, b: u64) -> u64 {
         if self.weights.is_float() { (f64::from_bits(a) + f64::from_bits(b)).to_bits() } else { a.wrapping_add(b) }

@@ -8,59 +8,78 @@ use super::sort::words;
 use crate::plan::{Comparison, Inequality};
 use arrow::array::{ArrayRef, RecordBatch};
 use arrow::compute::SortOptions;
+use arrow::datatypes::DataType;
 use arrow::row::{RowConverter, Rows, SortField};
 use datafusion::common::Result as DfResult;
 use std::ops::Range;
+use std::sync::Arc;
 
-/// The values of one side: of integers and floats a word each, of other types Arrow's rows.
-#[derive(Default)]
-pub(super) struct Values {
-    words: Vec<u64>,
-    bytes: Option<Rows>,
+/// The values of one side.
+pub(super) enum Values {
+    /// Of integers and floats.
+    Words(Vec<u64>),
+    /// Of other types, with what makes them.
+    Bytes(Rows, Arc<RowConverter>),
 }
 
 /// One of [`Values`].
 type Value<'a> = (u64, &'a [u8]);
 
 impl Values {
-    #[inline]
-    fn at(&self, i: usize) -> Value<'_> {
-        match &self.bytes {
-            None => (self.words[i], &[]),
-            Some(rows) => (0, rows.row(i).data()),
+    fn new(ty: &DataType, descending: bool) -> DfResult<Values> {
+        if ty.is_integer() || ty.is_floating() {
+            return Ok(Values::Words(Vec::new()));
+        }
+        let field = SortField::new_with_options(ty.clone(), SortOptions::default().with_descending(descending));
+        let converter = RowConverter::new(vec![field])?;
+        Ok(Values::Bytes(converter.empty_rows(0, 0), Arc::new(converter)))
+    }
+
+    /// None yet, of those that compare with these.
+    fn others(&self) -> Values {
+        match self {
+            Values::Words(_) => Values::Words(Vec::new()),
+            Values::Bytes(_, converter) => Values::Bytes(converter.empty_rows(0, 0), Arc::clone(converter)),
         }
     }
 
-    fn len(&self) -> usize {
-        self.bytes.as_ref().map_or(self.words.len(), Rows::num_rows)
+    fn append(&mut self, column: &ArrayRef, descending: bool) -> DfResult<()> {
+        match self {
+            Values::Words(own) => own.extend(words(column, descending)?),
+            Values::Bytes(rows, converter) => converter.append(rows, std::slice::from_ref(column))?,
+        }
+        Ok(())
     }
 
-    fn size(&self) -> usize {
-        self.bytes.as_ref().map_or(self.words.capacity() * size_of::<u64>(), Rows::size)
+    #[inline]
+    fn at(&self, i: usize) -> Value<'_> {
+        match self {
+            Values::Words(words) => (words[i], &[]),
+            Values::Bytes(rows, _) => (0, rows.row(i).data()),
+        }
+    }
+
+    fn words(&self) -> Option<&[u64]> {
+        if let Values::Words(words) = self { Some(words) } else { None }
+    }
+
+    /// What they take, with the place of each row.
+    fn bytes(&self) -> usize {
+        match self {
+            Values::Words(words) => words.capacity() * size_of::<u64>() + words.len() * size_of::<Row>(),
+            Values::Bytes(rows, _) => rows.size() + rows.num_rows() * size_of::<Row>(),
+        }
     }
 }
 
 /// An inequality between columns, by their places.
 struct Compared {
     of: Inequality<usize>,
-    /// None for words.
-    converter: Option<RowConverter>,
     /// The right side's values.
     kept: Values,
 }
 
 impl Compared {
-    fn append(&self, values: &mut Values, column: &ArrayRef) -> DfResult<()> {
-        match &self.converter {
-            None => values.words.extend(words(column, self.of.order.is_less())?),
-            Some(converter) => {
-                let rows = values.bytes.get_or_insert_with(|| converter.empty_rows(0, 0));
-                converter.append(rows, std::slice::from_ref(column))?;
-            }
-        }
-        Ok(())
-    }
-
     #[inline]
     fn value(&self, row: Row) -> Value<'_> {
         // The first row is the one without values, which no key has.
@@ -94,12 +113,8 @@ impl Sorted {
     /// `right`: any rows of that side.
     pub(super) fn new(inequalities: &[Inequality<usize>], right: &RecordBatch) -> DfResult<Sorted> {
         let compared = |of: &Inequality<usize>| {
-            let options = SortOptions::default().with_descending(of.order.is_less());
-            let ty = right.column(of.right).data_type();
-            let is_word = ty.is_integer() || ty.is_floating();
-            let converter =
-                (!is_word).then(|| RowConverter::new(vec![SortField::new_with_options(ty.clone(), options)]));
-            Ok(Compared { of: of.clone(), converter: converter.transpose()?, kept: Values::default() })
+            let kept = Values::new(right.column(of.right).data_type(), of.order.is_less())?;
+            Ok(Compared { of: of.clone(), kept })
         };
         let by = inequalities.iter().map(compared).collect::<DfResult<_>>()?;
         Ok(Sorted { by, best: Vec::new(), words: Vec::new() })
@@ -107,27 +122,21 @@ impl Sorted {
 
     /// Notes the next batch of kept rows.
     pub(super) fn add(&mut self, batch: &RecordBatch) -> DfResult<()> {
-        for own in &mut self.by {
-            let mut kept = std::mem::take(&mut own.kept);
-            own.append(&mut kept, batch.column(own.of.right))?;
-            own.kept = kept;
-        }
-        Ok(())
+        self.by.iter_mut().try_for_each(|own| own.kept.append(batch.column(own.of.right), own.of.order.is_less()))
     }
 
     /// What it takes, at the time of [`Sorted::close`]: a row's place is there once more while they are sorted, and in `best`.
     pub(super) fn bytes(&self) -> u64 {
-        let words = self.by.first().map_or(0, |first| size_of_val(&first.kept.words[..]));
-        let of = |own: &Compared| own.kept.size() + own.kept.len() * size_of::<Row>();
-        (self.by.iter().map(of).sum::<usize>() + words) as u64
+        let words = self.by.first().and_then(|first| first.kept.words()).map_or(0, size_of_val);
+        (self.by.iter().map(|own| own.kept.bytes()).sum::<usize>() + words) as u64
     }
 
     /// When all rows have come.
     pub(super) fn close(&mut self, index: &mut Index) {
         let Some(first) = self.by.first() else { return };
-        self.words.reserve_exact(first.kept.words.len());
+        self.words.reserve_exact(first.kept.words().map_or(0, <[u64]>::len));
         for rows in index.each_key() {
-            if first.converter.is_none() {
+            if first.kept.words().is_some() {
                 rows.sort_by_key(|row| first.value(*row).0);
                 self.words.extend(rows.iter().map(|row| first.value(*row).0));
             } else {
@@ -144,8 +153,8 @@ impl Sorted {
     /// What a batch of the left compares.
     pub(super) fn sought(&self, left: &RecordBatch) -> DfResult<Vec<Values>> {
         let of = |own: &Compared| {
-            let mut values = Values::default();
-            own.append(&mut values, left.column(own.of.left)).map(|()| values)
+            let mut values = own.kept.others();
+            values.append(left.column(own.of.left), own.of.order.is_less()).map(|()| values)
         };
         self.by.iter().map(of).collect()
     }
@@ -156,7 +165,7 @@ impl Sorted {
     pub(super) fn among<'r>(&self, index: &'r Index, places: Range<usize>, sought: &[Values], i: usize) -> &'r [Row] {
         let rows = index.rows(places.clone());
         let Some(first) = self.by.first() else { return rows };
-        let (own, words) = (sought[0].at(i), self.words.get(places.clone()).filter(|_| first.converter.is_none()));
+        let (own, words) = (sought[0].at(i), self.words.get(places.clone()).filter(|_| first.kept.words().is_some()));
         let met = match words {
             Some(words) => words.partition_point(|kept| first.allows(*kept, own.0)),
             None => rows.partition_point(|row| first.is_met(*row, own)),

@@ -42,8 +42,6 @@ pub(crate) struct Manifest {
     base: u64,
     /// Whether the reserve is there.
     reserve: bool,
-    /// [`Manifest::open`] found none, and began this one.
-    pub is_new: bool,
     pub state: State,
 }
 
@@ -177,14 +175,14 @@ fn is_unopened(e: &DiskError) -> bool {
 }
 
 impl Manifest {
-    /// Opens the group's manifest, or makes one for a new group. `purged`: the last entry that the log has no more. A manifest that
+    /// Opens the group's manifest, or makes one for a new group, and says whether it did. `purged`: the last entry that the log has no more. A manifest that
     /// does not cover it is refused before anything is written: files that it does not name may be all that is left of their rows.
     pub fn open(
         env_disk: &Arc<dyn Disk>,
         dir: &str,
         group: olly_types::GroupId,
         purged: Option<u64>,
-    ) -> Result<Manifest> {
+    ) -> Result<(Manifest, bool)> {
         let wanted = |purged: u64| format!("a manifest with the entries up to {purged}, which the log has purged");
         let current = disk::join(dir, "CURRENT");
         if !env_disk.exists(&current)? {
@@ -195,7 +193,7 @@ impl Manifest {
             let state = State { group, ..State::default() };
             let mut manifest = Manifest::start(env_disk, dir, 1, state)?;
             manifest.hold_back()?;
-            return Ok(Manifest { is_new: true, ..manifest });
+            return Ok((manifest, true));
         }
         let number = read_current(&**env_disk, &current)?;
         let path = disk::join(dir, &file_name(number));
@@ -210,7 +208,7 @@ impl Manifest {
         }
         let file = env_disk.open(&path, Open::WRITE)?;
         let (disk, dir) = (Arc::clone(env_disk), dir.to_string());
-        let mut manifest = Manifest { disk, dir, number, file, end, base, reserve: false, is_new: false, state };
+        let mut manifest = Manifest { disk, dir, number, file, end, base, reserve: false, state };
         // Whatever follows the last whole edit never counted. Seals that are missing are made good.
         if (bytes.len() as u64) > end {
             manifest.file.set_len(end)?;
@@ -224,7 +222,7 @@ impl Manifest {
             }
         }
         manifest.hold_back()?;
-        Ok(manifest)
+        Ok((manifest, false))
     }
 
     /// Sees to it that there is a reserve, if the disk has room.
@@ -308,7 +306,6 @@ impl Manifest {
             end: base + SEAL_BYTES as u64,
             base,
             reserve: false,
-            is_new: false,
             state,
         })
     }
@@ -524,7 +521,7 @@ mod tests {
             let sim = SimDisk::new();
             let disk: Arc<dyn Disk> = Arc::new(sim.clone());
             disk.create_dir_all("g").unwrap();
-            let mut manifest = Manifest::open(&disk, "g", GroupId(1), None).unwrap();
+            let (mut manifest, _) = Manifest::open(&disk, "g", GroupId(1), None).unwrap();
             sim.set_fault(Some(Fault::enospc(sim.counts().mutations + at)));
             match manifest.commit(vec![large.clone()]) {
                 Err(e) if e.is_fatal() => stopped += 1,

@@ -99,7 +99,7 @@ impl Shard {
     ) -> Result<Arc<Shard>> {
         let parts_dir = disk::join(dir, "parts");
         disk::create_dir_durably(&*env.disk, &parts_dir)?;
-        let manifest = Manifest::open(&env.disk, dir, group, purged)?;
+        let (manifest, is_new) = Manifest::open(&env.disk, dir, group, purged)?;
         let present: Vec<String> = env.disk.list(&parts_dir)?.into_iter().map(|e| e.name).collect();
         let (path, end) = (manifest.path(), manifest.bytes());
         let inner = Inner::of_state(&manifest.state, |id| {
@@ -124,7 +124,7 @@ impl Shard {
             group,
             parts_dir,
             options,
-            is_new: manifest.is_new,
+            is_new,
             manifest_bytes: AtomicU64::new(end),
             manifest: Mutex::new(manifest),
             inner: Mutex::new(inner),

@@ -57,18 +57,22 @@ pub fn feeding(
     given(inner, Rows::Fed(Box::new(feed)))
 }
 
-/// The function gets Float64 for those of the arguments, which have these types, that are wide integers.
-pub fn given_floats(inner: Box<dyn States>, types: &[Type]) -> Box<dyn States> {
-    let types: Vec<Type> = types.iter().map(|ty| ty.unnamed().clone()).collect();
-    if !types.iter().any(Type::is_wide_integer) {
+/// The function gets those of its arguments that are wide integers in the types in which it has `seen` them: as Float64, or their lowest 64 bits.
+pub fn narrowing(inner: Box<dyn States>, types: &[Type], seen: &[Type]) -> Box<dyn States> {
+    let change = |(ty, seen): (&Type, &Type)| {
+        (ty.unnamed().is_wide_integer() && !seen.is_wide_integer()).then(|| (ty.unnamed().clone(), seen.is_float()))
+    };
+    let changes: Vec<Option<(Type, bool)>> = types.iter().zip(seen).map(change).collect();
+    if changes.iter().all(Option::is_none) {
         return inner;
     }
     feeding(inner, move |states, args, groups, total| {
-        let given = |(arg, ty): (&ArrayRef, &Type)| match ty.is_wide_integer() {
-            true => wide::floats(arg, ty).map(array),
-            false => Ok(Arc::clone(arg)),
+        let given = |(arg, change): (&ArrayRef, &Option<(Type, bool)>)| match change {
+            None => Ok(Arc::clone(arg)),
+            Some((ty, true)) => wide::floats(arg, ty).map(array),
+            Some((ty, false)) => Ok(array::<u64>(wide::numbers(arg, ty)?.iter().map(|n| n.as_i128() as u64).collect())),
         };
-        states.update(&args.iter().zip(&types).map(given).collect::<Result<Vec<_>>>()?, groups, total)
+        states.update(&args.iter().zip(&changes).map(given).collect::<Result<Vec<_>>>()?, groups, total)
     })
 }
 

@@ -17,7 +17,7 @@ mod rows;
 pub mod state;
 mod tuple;
 
-pub(super) use around::{Never, feeding, finishing, given_floats};
+pub(super) use around::{Never, feeding, finishing, narrowing};
 pub use resolved::{Resolved, merging_or_null, resolve, resolve_call};
 pub(super) use rows::filter_rows;
 pub use rows::truth;
@@ -369,8 +369,8 @@ impl Combined {
         match &**self {
             Combined::With(c, inner) => (c.create)(inner, parameters, types),
             Combined::Plain(base) => {
-                let states = (base.create)(parameters, &base.seen(types))?;
-                Ok(if base.wide_as_floats > 0 { around::given_floats(states, types) } else { states })
+                let seen = base.seen(types);
+                Ok(narrowing((base.create)(parameters, &seen)?, types, &seen))
             }
         }
     }
