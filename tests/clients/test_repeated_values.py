@@ -41,6 +41,14 @@ def test_an_array_whose_items_share_a_text_is_not_copied_beyond_the_memory(small
             small.query(f"WITH 50000 AS n, {sql}")
 
 
+@pytest.mark.parametrize("use", ["uniqExact({})", "countDistinctIf({}, 1)", "entropy({})", "groupUniqArray(({}))", "arrayDistinct([({})])"])
+def test_keys_of_many_arrays_that_share_a_text_are_asked_for_together(small, use):
+    sql = f"arrayWithConstant(n, repeat('b', 20000)) AS a SELECT {use.format(', '.join('a' * 40))} FORMAT Null"
+    small.query(f"WITH 10 AS n, {sql}")
+    with pytest.raises(QueryError, match="Code: 241"):
+        small.query(f"WITH 2000 AS n, {sql}")
+
+
 def test_a_wide_text_in_every_row(small):
     """More than a query's memory in one granule; few enough rows to be read in their order after OPTIMIZE."""
     small.query("CREATE TABLE w (i UInt32, s String) ORDER BY i")

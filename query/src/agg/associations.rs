@@ -2,11 +2,11 @@
 
 use super::groups::{Group, Grouped, before_growth, sorted};
 use super::{AGGREGATE, Aggregate};
-use crate::expr::internal;
+use crate::expr::metered;
 use crate::func::num::array;
 use crate::state::{Reader, put_bytes, put_u64};
 use arrow::array::ArrayRef;
-use arrow::row::{RowConverter, Rows, SortField};
+use arrow::row::Rows;
 use olly_types::{Result, Type};
 use std::collections::HashMap;
 
@@ -113,12 +113,7 @@ impl Group for Pairs {
     type Columns = [Rows; 2];
     type Spec = fn(&Table) -> f64;
     fn columns(_: &Self::Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
-        let rows = |a: &ArrayRef| {
-            RowConverter::new(vec![SortField::new(a.data_type().clone())])
-                .and_then(|c| c.convert_columns(std::slice::from_ref(a)))
-                .map_err(internal)
-        };
-        Ok([rows(&args[0])?, rows(&args[1])?])
+        Ok([metered::keys(&args[..1])?, metered::keys(&args[1..2])?])
     }
     fn add(&mut self, _: &Self::Spec, [a, b]: &Self::Columns, row: usize) -> Result<isize> {
         self.count(a.row(row).data(), b.row(row).data(), 1)

@@ -11,7 +11,6 @@ use crate::func::set_order::{MOST, SetMembers};
 use crate::state::{Reader, kind, leading_numbers, put_bytes, take_encoded};
 use arrow::array::{Array, ArrayRef, UInt32Array};
 use arrow::datatypes::DataType;
-use arrow::row::{RowConverter, SortField};
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Aggregate =
@@ -155,12 +154,6 @@ impl Group for List {
     }
 }
 
-pub(super) fn keys(column: &ArrayRef) -> Result<arrow::row::Rows> {
-    RowConverter::new(vec![SortField::new(column.data_type().clone())])
-        .and_then(|c| c.convert_columns(std::slice::from_ref(column)))
-        .map_err(internal)
-}
-
 /// Distinct values by their row-format bytes. State: each such key with its value, by ascending keys.
 #[derive(Default)]
 struct Distinct(Entries);
@@ -187,7 +180,7 @@ impl Group for Distinct {
         Ok((args[0].clone(), RowKeys::of(&args[0])?, Scratch::default()))
     }
     fn touch(&self, (_, keys, _): &Self::Columns, row: usize) -> u64 {
-        self.0.touch(keys.key(row))
+        self.0.touch(keys, row)
     }
     fn add(&mut self, spec: &Spec, (column, keys, scratch): &Self::Columns, row: usize) -> Result<isize> {
         let key = keys.key(row);

@@ -7,12 +7,11 @@
 use super::groups::{Group, Grouped, TOUCHED, before_growth};
 use super::number_set::NumberSet;
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats};
-use crate::expr::internal;
+use crate::expr::metered;
 use crate::func::num::{Native, array, bits, of_bits};
 use crate::state::Reader;
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes as at;
-use arrow::row::{RowConverter, SortField};
 use olly_types::hash::content_hash;
 use olly_types::{Code, Error, Result, Type};
 use std::collections::HashSet;
@@ -113,9 +112,7 @@ pub(super) fn row_hashes(args: &[ArrayRef]) -> Result<Vec<u128>> {
     {
         return Ok(hashes);
     }
-    let fields = args.iter().map(|a| SortField::new(a.data_type().clone())).collect();
-    let rows = RowConverter::new(fields).and_then(|c| c.convert_columns(args)).map_err(internal)?;
-    Ok(rows.iter().map(|row| content_hash(row.data())).collect())
+    Ok(metered::keys(args)?.iter().map(|row| content_hash(row.data())).collect())
 }
 
 /// The same of one column of numbers or texts without NULL, each row's bytes made where they are hashed.
@@ -417,8 +414,7 @@ mod tests {
             array(vec![0i64, -1, i64::MIN, i64::MAX]),
         ];
         for column in columns {
-            let converter = RowConverter::new(vec![SortField::new(column.data_type().clone())]).unwrap();
-            let rows = converter.convert_columns(std::slice::from_ref(&column)).unwrap();
+            let rows = metered::keys(std::slice::from_ref(&column)).unwrap();
             let wanted: Vec<u128> = rows.iter().map(|row| content_hash(row.data())).collect();
             assert_eq!(plain_hashes(&column), Some(wanted), "{}", column.data_type());
         }

@@ -4,6 +4,7 @@
 
 use super::encoded::{append, room_for};
 use super::groups::{Seeded, before_growth};
+use crate::expr::metered;
 use crate::state::Reader;
 use arrow::array::ArrayRef;
 use arrow::row::Rows;
@@ -43,7 +44,7 @@ pub struct RowKeys {
 
 impl RowKeys {
     pub fn of(column: &ArrayRef) -> Result<RowKeys> {
-        let keys = super::collect::keys(column)?;
+        let keys = metered::keys(std::slice::from_ref(column))?;
         Ok(RowKeys { hashes: keys.iter().map(|key| Key::of(key.data()).hash).collect(), keys })
     }
     #[inline]
@@ -81,7 +82,8 @@ impl Entries {
     }
     /// See [`super::groups::Group::touch`].
     #[inline]
-    pub fn touch(&self, Key { hash, .. }: Key<'_>) -> u64 {
+    pub fn touch(&self, keys: &RowKeys, row: usize) -> u64 {
+        let hash = keys.hashes[row];
         let first = |(_, start): &(u64, usize)| self.bytes.get(*start);
         let met = self.starts.find(hash, |(own, _)| *own == hash).and_then(first);
         met.or(self.bytes.last()).map_or(0, |byte| u64::from(*byte))

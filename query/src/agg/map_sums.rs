@@ -4,7 +4,7 @@ use super::combinator::{feeding, finishing, resolve};
 use super::groups::tuples;
 use super::{AGGREGATE, Aggregate, FirstParameter, States};
 use crate::expr::internal;
-use crate::expr::metered::array_of;
+use crate::expr::metered::{self, array_of};
 use crate::func::num::{array, int_shape, natives};
 use crate::with_native;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, ListArray};
@@ -197,7 +197,7 @@ fn filtered(name: &'static str, parameters: &[Value], types: &[Type]) -> Result<
     if keys.iter().any(|key| matches!(key, Value::Float(f) if f.is_nan())) {
         keys.extend([Value::Float(f64::NAN), Value::Float(-f64::NAN)]);
     }
-    let rows = converter.convert_columns(&[array_of(&keys, &key)?]).map_err(internal)?;
+    let rows = metered::rows(&converter, &[array_of(&keys, &key)?]).map_err(internal)?;
     let chosen: HashSet<Box<[u8]>> = rows.iter().map(|r| r.data().into()).collect();
     Ok(feeding(sums(name, types)?.1, move |states, args, groups, total| {
         let args = apart(args);
@@ -216,7 +216,7 @@ fn filtered(name: &'static str, parameters: &[Value], types: &[Type]) -> Result<
         if *keys.data_type() != carrier {
             keys = arrow::compute::cast(&keys, &carrier).map_err(internal)?;
         }
-        let rows = converter.convert_columns(&[keys]).map_err(internal)?;
+        let rows = metered::rows(&converter, &[keys]).map_err(internal)?;
         let keep: Vec<bool> = rows.iter().map(|r| chosen.contains(r.data())).collect();
         let mut left = keep.iter();
         let lengths = lengths(first).into_iter().map(|n| left.by_ref().take(n).filter(|k| **k).count());

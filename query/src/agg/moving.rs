@@ -7,7 +7,7 @@ use super::whole::Number;
 use super::wide::Big;
 use super::{AGGREGATE, Aggregate, AggregateNulls, FirstParameter, States, TypeName};
 use crate::expr::internal;
-use crate::expr::metered::array_of;
+use crate::expr::metered::{self, array_of};
 use crate::func::num::{array, illegal, wides};
 use crate::func::set_order::{Keys, binary, bits, in_table_order};
 use crate::func::wide;
@@ -15,7 +15,7 @@ use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};
 use arrow::array::{ArrayRef, AsArray, BinaryViewArray, ListArray};
 use arrow::buffer::OffsetBuffer;
 use arrow::datatypes::i256;
-use arrow::row::{RowConverter, Rows, SortField};
+use arrow::row::Rows;
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
@@ -404,9 +404,7 @@ impl Group for Common {
     type Spec = Type;
     fn columns(_: &Type, args: &[ArrayRef]) -> Result<Self::Columns> {
         let list = crate::exec::with_own_elements(&args[0]).map_err(internal)?.as_list::<i32>().clone();
-        let rows = RowConverter::new(vec![SortField::new(list.value_type())])
-            .and_then(|c| c.convert_columns(std::slice::from_ref(list.values())))
-            .map_err(internal)?;
+        let rows = metered::keys(std::slice::from_ref(list.values()))?;
         Ok((list, rows))
     }
     fn add(&mut self, ty: &Type, (list, rows): &Self::Columns, row: usize) -> Result<isize> {

@@ -3,13 +3,11 @@
 use super::groups::{Group, Grouped, Seeded, before_growth, push, sorted, value_heap};
 use super::stable::{is_measured, measured};
 use super::{AGGREGATE, Aggregate, AggregateNulls, TypeName};
-use crate::expr::internal;
-use crate::expr::metered::array_of;
+use crate::expr::metered::{self, array_of};
 use crate::func::num::{Native, array, illegal, natives, wides};
 use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};
 use crate::with_native;
 use arrow::array::ArrayRef;
-use arrow::row::{RowConverter, SortField};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
@@ -252,10 +250,7 @@ impl Group for Frequencies {
             [only] if only.data_type().is_floating() => natives::<f64>(only)?.into_iter().map(f64::is_nan).collect(),
             _ => Vec::new(),
         };
-        let rows = RowConverter::new(args.iter().map(|a| SortField::new(a.data_type().clone())).collect())
-            .and_then(|c| c.convert_columns(args))
-            .map_err(internal)?;
-        Ok((rows, nans))
+        Ok((metered::keys(args)?, nans))
     }
     fn add(&mut self, _: &(), (rows, nans): &Self::Columns, row: usize) -> Result<isize> {
         if nans.get(row) == Some(&true) {
@@ -344,10 +339,7 @@ impl Group for Smallest {
         } else {
             args[0].clone()
         };
-        let rows = RowConverter::new(vec![SortField::new(column.data_type().clone())])
-            .and_then(|c| c.convert_columns(&[column]))
-            .map_err(internal)?;
-        Ok((args[0].clone(), rows))
+        Ok((args[0].clone(), metered::keys(&[column])?))
     }
     fn add(&mut self, spec: &Self::Spec, (column, rows): &Self::Columns, row: usize) -> Result<isize> {
         self.offer(spec.0, rows.row(row).data(), || value_at(column, row, &spec.1))

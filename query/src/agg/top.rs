@@ -300,7 +300,7 @@ impl Group for Counts {
         Ok((args[0].clone(), RowKeys::of(&args[0])?, args.get(1).map(natives::<u64>).transpose()?, Scratch::default()))
     }
     fn touch(&self, (_, keys, ..): &Self::Columns, row: usize) -> u64 {
-        self.entries.touch(keys.key(row))
+        self.entries.touch(keys, row)
     }
     fn add(&mut self, spec: &Spec, (column, keys, weights, scratch): &Self::Columns, row: usize) -> Result<isize> {
         let key = keys.key(row);

@@ -7,7 +7,7 @@ use super::gather::Keys;
 use super::held::held_bytes;
 use super::node::only;
 use super::rows::RowOperator;
-use super::sort::{Latest, SPILLS_FROM, Sort, latest};
+use super::sort::{Parted, SPILLS_FROM, Sort, parted};
 use crate::expr::metered;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayRef, AsArray, RecordBatch, RecordBatchOptions};
@@ -19,7 +19,6 @@ use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use futures::{StreamExt, TryStreamExt};
 use olly_types::budget::Reservation;
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Which rows of a key stay.
@@ -44,11 +43,13 @@ pub struct FoldRows {
     pub keys: usize,
     /// Columns that are equal in all rows of a key.
     pub constant: Vec<String>,
+    /// The rows come and go in no order, and of two of a key the later one has the greater of the node's other columns. For [`Stay::Last`].
+    pub in_any_order: bool,
 }
 
 impl RowOperator for FoldRows {
     fn name(&self) -> &'static str {
-        "FoldExec"
+        if self.in_any_order { "UnorderedFoldExec" } else { "FoldExec" }
     }
     fn prunable(&self) -> bool {
         true
@@ -62,92 +63,74 @@ impl RowOperator for FoldRows {
         keys: &[Vec<usize>],
         env: &Arc<QueryEnv>,
     ) -> DfResult<SendableRecordBatchStream> {
-        let input = only(inputs, "FINAL")?;
-        let schema = input.schema();
-        let places = keys.first().cloned().unwrap_or_default();
-        let (own, more) = places.split_at(self.keys.min(places.len()));
-        let folder = Folder {
-            keys: if own.is_empty() { None } else { Some(Keys::new(&schema, own.to_vec())?) },
-            sign: more.first().copied(),
-            shared: more.get(1).copied(),
-            stay: self.stay,
-            batches: Vec::new(),
-            key: Vec::new(),
-            group: Group::default(),
-            out: Vec::new(),
-            held: env.memory.empty(),
-        };
-        let env = Arc::clone(env);
-        let folded = futures::stream::try_unfold((input, Some(folder)), move |(mut input, folder)| {
-            let env = Arc::clone(&env);
-            async move {
-                let Some(mut folder) = folder else { return Ok::<_, DataFusionError>(None) };
-                env.cancel.check().map_err(to_df)?;
-                match input.next().await {
-                    Some(batch) => {
-                        let out = folder.push(batch?)?;
-                        Ok(Some((out, (input, Some(folder)))))
-                    }
-                    None => {
-                        let last = folder.finish(&input.schema())?;
-                        Ok(Some((last, (input, None))))
-                    }
-                }
-            }
-        });
-        Ok(Box::pin(RecordBatchStreamAdapter::new(schema, folded)))
+        let (input, places) = (only(inputs, "FINAL")?, keys.first().map_or(&[][..], Vec::as_slice));
+        let (key, more) = places.split_at(self.keys.min(places.len()));
+        if self.in_any_order { latest(input, key, places, env) } else { folded(input, self.stay, key, more, env) }
     }
 }
 
-/// [`Stay::Last`] of rows that are not sorted, for a reader that does not see their order.
-#[derive(Debug)]
-pub struct LatestRows {
-    /// How many of the node's columns are the key. Of two rows the later one has the greater of the others.
-    pub keys: usize,
-    /// Columns that are equal in all rows of a key.
-    pub constant: Vec<String>,
-}
-
-impl RowOperator for LatestRows {
-    fn name(&self) -> &'static str {
-        "LatestRowsExec"
-    }
-    fn prunable(&self) -> bool {
-        true
-    }
-    fn deciding(&self) -> &[String] {
-        &self.constant
-    }
-    fn run(
-        self: Arc<Self>,
-        inputs: Vec<SendableRecordBatchStream>,
-        keys: &[Vec<usize>],
-        env: &Arc<QueryEnv>,
-    ) -> DfResult<SendableRecordBatchStream> {
-        let (input, places) = (only(inputs, "FINAL")?, keys.first().cloned().unwrap_or_default());
-        let schema = input.schema();
-        let by =
-            |place: &usize| PhysicalSortExpr::new_default(Arc::new(Column::new(schema.field(*place).name(), *place)));
-        let Some(order) = LexOrdering::new(places.iter().map(by)) else {
-            return Err(DataFusionError::Internal("FINAL without an order of rows".into()));
-        };
-        let key: Vec<usize> = places.into_iter().take(self.keys).collect();
-        let sort = Sort::new(Arc::clone(&schema), &order, 1, SPILLS_FROM, env)?;
-        let env = Arc::clone(env);
-        let rows = async move {
-            // An ordering has each column once.
-            let distinct = key.iter().collect::<BTreeSet<_>>().len();
-            match latest(&sort, input.boxed(), distinct).await? {
-                Latest::Found(rows) => Ok(sort.blocks(rows)),
-                Latest::Among(rows) => {
-                    let sorted = sort.sorted(rows, None, super::run::runtime(&env, 1).map_err(to_df)?)?;
-                    let fold = FoldRows { stay: Stay::Last, keys: key.len(), constant: Vec::new() };
-                    Arc::new(fold).run(vec![sorted], &[key], &env)
+/// Of sorted rows those that stay. `key` and `more`: the places of [`FoldRows::keys`], and of the columns that follow these.
+fn folded(
+    input: SendableRecordBatchStream,
+    stay: Stay,
+    key: &[usize],
+    more: &[usize],
+    env: &Arc<QueryEnv>,
+) -> DfResult<SendableRecordBatchStream> {
+    let schema = input.schema();
+    let folder = Folder {
+        keys: if key.is_empty() { None } else { Some(Keys::new(&schema, key.to_vec())?) },
+        sign: more.first().copied(),
+        shared: more.get(1).copied(),
+        stay,
+        batches: Vec::new(),
+        key: Vec::new(),
+        group: Group::default(),
+        out: Vec::new(),
+        held: env.memory.empty(),
+    };
+    let env = Arc::clone(env);
+    let folded = futures::stream::try_unfold((input, Some(folder)), move |(mut input, folder)| {
+        let env = Arc::clone(&env);
+        async move {
+            let Some(mut folder) = folder else { return Ok::<_, DataFusionError>(None) };
+            env.cancel.check().map_err(to_df)?;
+            match input.next().await {
+                Some(batch) => {
+                    let out = folder.push(batch?)?;
+                    Ok(Some((out, (input, Some(folder)))))
+                }
+                None => {
+                    let last = folder.finish(&input.schema())?;
+                    Ok(Some((last, (input, None))))
                 }
             }
-        };
-        Ok(Box::pin(RecordBatchStreamAdapter::new(schema, futures::stream::once(rows).try_flatten())))
-    }
+        }
+    });
+    Ok(Box::pin(RecordBatchStreamAdapter::new(schema, folded)))
+}
+
+/// Of each key the last row by the columns at `order`, which begin with those at `key`. Only rows that share their key are sorted.
+fn latest(
+    input: SendableRecordBatchStream,
+    key: &[usize],
+    order: &[usize],
+    env: &Arc<QueryEnv>,
+) -> DfResult<SendableRecordBatchStream> {
+    let schema = input.schema();
+    let by = |place: &usize| PhysicalSortExpr::new_default(Arc::new(Column::new(schema.field(*place).name(), *place)));
+    let [Some(by_key), Some(order)] = [key, order].map(|places| LexOrdering::new(places.iter().map(by))) else {
+        return Err(DataFusionError::Internal("FINAL in any order without a key".into()));
+    };
+    let sort = Sort::new(Arc::clone(&schema), &order, 1, SPILLS_FROM, env)?;
+    let (key, env) = (key.to_vec(), Arc::clone(env));
+    let rows = async move {
+        let Parted { alone, others } = parted(&sort, input.boxed(), &by_key).await?;
+        let alone = sort.blocks(alone);
+        let others = sort.sorted(others, None, super::run::runtime(&env, 1).map_err(to_df)?)?;
+        DfResult::<_>::Ok(folded(others, Stay::Last, &key, &[], &env)?.chain(alone))
+    };
+    Ok(Box::pin(RecordBatchStreamAdapter::new(schema, futures::stream::once(rows).try_flatten())))
 }
 
 /// Batch and row.

@@ -2,6 +2,7 @@
 
 use super::QueryEnv;
 use super::held::{held_bytes, shortened};
+use crate::expr::metered;
 use crate::plan::udf::to_df;
 use arrow::array::{ArrayRef, RecordBatch};
 use arrow::compute::SortOptions;
@@ -99,6 +100,6 @@ impl Keys {
     }
     pub fn of(&self, batch: &RecordBatch) -> DfResult<Rows> {
         let columns: Vec<ArrayRef> = self.places.iter().map(|k| Arc::clone(batch.column(*k))).collect();
-        Ok(self.converter.convert_columns(&columns)?)
+        Ok(metered::rows(&self.converter, &columns)?)
     }
 }

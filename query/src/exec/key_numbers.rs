@@ -3,6 +3,7 @@
 
 use super::QueryEnv;
 use super::slots::{AHEAD, Slots, UNKNOWN, short_hash};
+use crate::expr::metered;
 use crate::func::num::bits;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayRef, RecordBatch};
@@ -64,7 +65,7 @@ impl KeyNumbers {
         let (hashes, values): (Vec<u32>, Values) = match numbers {
             Some(numbers) => (numbers.iter().map(|key| self.hash(*key)).collect(), Values::Integers(numbers)),
             None => {
-                let rows = self.converter.convert_columns(columns)?;
+                let rows = metered::rows(&self.converter, columns)?;
                 (rows.iter().map(|key| self.hash(key.data())).collect(), Values::Bytes(rows))
             }
         };

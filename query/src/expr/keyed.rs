@@ -3,8 +3,8 @@
 //! Invariant: of rows with equal keys and no ranges the first one counts, unless the last is asked for; a key that is not there has
 //! the defaults.
 
-use super::internal;
 use super::networks::{Network, Networks};
+use super::{internal, metered};
 use crate::agg::groups::Seeded;
 use arrow::array::{Array, ArrayRef, AsArray, UInt32Array};
 use arrow::datatypes::UInt32Type;
@@ -70,7 +70,7 @@ impl KeyedRows {
         let fields = keys.iter().map(|t| SortField::new(t.carrier())).collect();
         let converter = RowConverter::new(fields).map_err(internal)?;
         let rows = by.first().map_or(0, |c| c.len());
-        let converted = converter.convert_columns(by).map_err(internal)?;
+        let converted = metered::rows(&converter, by).map_err(internal)?;
         let bytes =
             columns.iter().map(olly_types::batch::value_bytes).sum::<u64>() + (converted.size() + 64 * rows) as u64;
         let held = budget.reserve(bytes)?;
@@ -108,7 +108,7 @@ impl KeyedRows {
 
     /// The same, where of rows with equal keys the last counts; `by`: as it was made with.
     pub fn last_of_each(mut self, by: &[ArrayRef]) -> Result<KeyedRows> {
-        let converted = self.converter.convert_columns(by).map_err(internal)?;
+        let converted = metered::rows(&self.converter, by).map_err(internal)?;
         for (key, i) in converted.iter().zip(0u32..) {
             if let Some(place) = self.places.get_mut(key.data()) {
                 *place = i;
@@ -174,7 +174,7 @@ impl KeyedRows {
             };
             return Ok(UInt32Array::from_iter_values((0..n).map(|i| place(addresses.value(i)))));
         }
-        let wanted = self.converter.convert_columns(by).map_err(internal)?;
+        let wanted = metered::rows(&self.converter, by).map_err(internal)?;
         let missing = self.rows as u32;
         let places = (0..n).map(|i| {
             let first = self.places.get(wanted.row(i).data()).copied();

@@ -1,7 +1,7 @@
 //! Arrays made of values or of other arrays' rows, as functions and aggregates make them: the meter is asked first.
 //!
 //! One value may stand in many places, and a NULL or a default takes the whole width of its type, so what is made can be any
-//! multiple of what it is made of. Invariant: this crate calls Arrow's `take` and `interleave` here alone (`clippy.toml`).
+//! multiple of what it is made of. Invariant: this crate calls Arrow's `take`, `interleave` and `convert_columns` here alone (`clippy.toml`).
 //! Operators run outside of the meter, and reserve by [`copies`] themselves.
 
 use super::copies::{self, Sizes};
@@ -10,6 +10,8 @@ use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::buffer::BooleanBuffer;
 use arrow::datatypes::{DataType, UInt32Type};
 use arrow::error::ArrowError;
+use arrow::row::{RowConverter, Rows, SortField};
+use olly_types::batch::spread_bytes;
 use olly_types::{Result, Type, Value};
 
 /// Arrays below this size are made without asking: they are counted when the meter is next asked.
@@ -128,6 +130,19 @@ fn ask_for_arrow(bytes: impl FnOnce() -> usize) -> std::result::Result<(), Arrow
 pub fn take(values: &dyn Array, rows: &dyn Array) -> std::result::Result<ArrayRef, ArrowError> {
     ask_for_arrow(|| copies::taken(values, rows))?;
     arrow::compute::take(values, rows, None)
+}
+
+/// Columns in Arrow's row format, which has a copy of a text for each item that shows it; or the meter's error.
+#[allow(clippy::disallowed_methods)]
+pub fn rows(converter: &RowConverter, columns: &[ArrayRef]) -> std::result::Result<Rows, ArrowError> {
+    ask_for_arrow(|| columns.iter().map(|column| spread_bytes(column, 0, column.len())).sum::<u64>() as usize)?;
+    converter.convert_columns(columns)
+}
+
+/// The same by their own types, in ascending order: bytes by which rows are equal.
+pub fn keys(columns: &[ArrayRef]) -> Result<Rows> {
+    let fields = columns.iter().map(|column| SortField::new(column.data_type().clone())).collect();
+    RowConverter::new(fields).and_then(|converter| rows(&converter, columns)).map_err(super::internal)
 }
 
 /// [`arrow::compute::cast`], or the meter's error: out of a dictionary each row gets a copy of its value.

@@ -3,7 +3,7 @@
 //! Invariant: members are of one type per position, without NULL (ClickHouse's `transform_null_in = 0`), and equality is
 //! that of carriers by their bits, as in ClickHouse's hash sets.
 
-use super::metered::array_of;
+use super::metered::{self, array_of};
 use crate::agg::groups::Seeded;
 use crate::agg::number_set::NumberSet;
 use crate::func::num::bits;
@@ -92,7 +92,7 @@ impl ValueSet {
         Ok(match alone {
             Some(own) if own.data_type().is_integer() || own.data_type().is_floating() => Keys::Numbers(bits(own)?),
             Some(own) if let Some(texts) = own.as_binary_view_opt() => Keys::Texts(texts),
-            _ => Keys::Rows(self.converter.convert_columns(columns).map_err(internal)?),
+            _ => Keys::Rows(metered::rows(&self.converter, columns).map_err(internal)?),
         })
     }
     /// The bytes that a new member takes; None for one that is there.

@@ -283,7 +283,7 @@ pub(super) fn keys(items: &ArrayRef) -> Result<arrow::row::Rows> {
     let field = arrow::row::SortField::new(items.data_type().clone());
     let converter = arrow::row::RowConverter::new(vec![field]).map_err(internal)?;
     let first = items.slice(0, items.len().min(KEYS_AT_ONCE));
-    let first = converter.convert_columns(&[first]).map_err(internal)?;
+    let first = metered::rows(&converter, &[first]).map_err(internal)?;
     if first.num_rows() == items.len() {
         return Ok(first);
     }

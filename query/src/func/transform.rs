@@ -178,7 +178,7 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
         Some(coerce_bytes(&plain, call.types[0].base(), &key)?)
     };
     let converter = RowConverter::new(vec![SortField::new(from.data_type().clone())]).map_err(internal)?;
-    let keys = converter.convert_columns(std::slice::from_ref(&from)).map_err(internal)?;
+    let keys = metered::rows(&converter, std::slice::from_ref(&from)).map_err(internal)?;
     let mut places: HashMap<&[u8], usize> = HashMap::new();
     // A FixedString that loses zero bytes as a String is no such text, and none is looked up by it.
     let cuts = *call.types[0].base() == Type::String && matches!(from_type.base(), Type::FixedString(_));
@@ -195,7 +195,7 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
         if call.args.len() > 3 { (call.array(3)?, &call.types[3]) } else { (call.array(0)?, &call.types[0]) };
     let otherwise = super::coerce::coerce_in(&otherwise, from_type, &value, call.context)?;
     let rows = match &x_plain {
-        Some(x) => Some(converter.convert_columns(std::slice::from_ref(x)).map_err(internal)?),
+        Some(x) => Some(metered::rows(&converter, std::slice::from_ref(x)).map_err(internal)?),
         None => None,
     };
     let picks: Vec<(usize, usize)> = (0..call.rows)

@@ -2,9 +2,9 @@
 
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, run};
+use crate::expr::metered;
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::{Int8Type, UInt8Type};
-use arrow::row::{RowConverter, SortField};
 use olly_types::schema::{ColumnDef, Folding, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type};
 use std::collections::HashSet;
@@ -40,10 +40,7 @@ pub(super) fn wanted(env: &QueryEnv, schema: &TableSchema, columns: &[(ColumnId,
     if keys.is_empty() || folding == Folding::Summing || schema.columns.iter().any(is_changed) {
         return Ok(true);
     }
-    let internal = |e| Error::new(Code::LogicalError, format!("insert: {e}"));
-    let keys = super::part_order::to_compare(&keys)?;
-    let fields = keys.iter().map(|a| SortField::new(a.data_type().clone())).collect();
-    let rows = RowConverter::new(fields).and_then(|c| c.convert_columns(&keys)).map_err(internal)?;
+    let rows = metered::keys(&super::part_order::to_compare(&keys)?)?;
     let mut seen: HashSet<&[u8]> = HashSet::with_capacity(rows.num_rows());
     Ok((0..rows.num_rows()).any(|row| !seen.insert(rows.row(row).data())))
 }

@@ -7,7 +7,7 @@ use super::write::Destination;
 use crate::ddl::{inputs, is_drawn_anew};
 use crate::engine::Given;
 use crate::exec::QueryEnv;
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use crate::sql::ast;
 use arrow::array::ArrayRef;
 use olly_types::batch::{fitting_rows, spread_bytes};
@@ -243,7 +243,7 @@ fn hash_rows(given: &Given, h: &mut ContentHasher) -> Result<()> {
                 let bytes = |from: usize, to: usize| spread_bytes(array.as_ref(), at + from, at + to);
                 let some = array.slice(at, fitting_rows(HASHED_ROWS.min(array.len() - at), HASHED_BYTES, bytes));
                 at += some.len();
-                converter.convert_columns(&[some]).map_err(internal)?.iter().for_each(|row| h.field(row.data()));
+                metered::rows(&converter, &[some]).map_err(internal)?.iter().for_each(|row| h.field(row.data()));
             }
         }
     }

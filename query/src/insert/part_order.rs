@@ -70,7 +70,7 @@ pub(crate) fn order(
             SortField::new_with_options(array.data_type().clone(), SortOptions { descending, nulls_first: descending })
         };
         let fields = key.iter().zip(&schema.sort_key).map(field).collect();
-        let values = RowConverter::new(fields).and_then(|c| c.convert_columns(&key)).map_err(internal)?;
+        let values = RowConverter::new(fields).and_then(|c| metered::rows(&c, &key)).map_err(internal)?;
         order.sort_by(|a, b| {
             let by_key = || values.row(*a as usize).cmp(&values.row(*b as usize));
             place(a).cmp(&place(b)).then_with(by_key).then_with(|| arrival(a).cmp(&arrival(b)))

@@ -1,9 +1,8 @@
 //! Which partitions the rows of a block are in.
 
 use crate::exec::QueryEnv;
-use crate::expr::internal;
+use crate::expr::metered;
 use arrow::array::{Array, ArrayRef, AsArray};
-use arrow::row::{RowConverter, SortField};
 use olly_types::batch::{dictionary_of, spread_bytes, value_bytes};
 use olly_types::schema::TableSchema;
 use olly_types::value::value_at;
@@ -33,8 +32,7 @@ impl Touched {
             return Ok(Touched { keys, firsts: (0..rows.min(1)).collect(), of_rows: vec![0; rows] });
         }
         let arrays = keys.iter().map(|(array, ty)| comparable(array, ty)).collect::<Result<Vec<_>>>()?;
-        let fields = arrays.iter().map(|a| SortField::new(a.data_type().clone())).collect();
-        let values = RowConverter::new(fields).and_then(|c| c.convert_columns(&arrays)).map_err(internal)?;
+        let values = metered::keys(&arrays)?;
         let (mut firsts, mut numbers) = (Vec::new(), HashMap::new());
         let number = |row: usize| {
             *numbers.entry(values.row(row).data()).or_insert_with(|| {

@@ -6,7 +6,7 @@ use crate::agg::entries::{Entries, Key};
 use crate::agg::groups::{TOUCHED, before_growth};
 use crate::agg::number_set::NumberSet;
 use crate::agg::{States, take_first};
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use crate::func::num::{bits, of_bits};
 use crate::state::{Reader, put_bytes, put_u64};
 use arrow::array::ArrayRef;
@@ -56,7 +56,7 @@ struct Rows(RowConverter);
 impl Keeper for Rows {
     type Seen = Entries;
     fn add(&self, all: &mut [Entries], args: &[ArrayRef], groups: &[u32]) -> Result<usize> {
-        let rows = self.0.convert_columns(args).map_err(internal)?;
+        let rows = metered::rows(&self.0, args).map_err(internal)?;
         let (mut entry, mut grown) = (Vec::new(), 0);
         for (row, group) in rows.iter().zip(groups) {
             let key = Key::of(row.data());

@@ -7,7 +7,7 @@ use super::{COMBINATOR, Combinator, Combined, without_null};
 use crate::agg::groups::Seeded;
 use crate::agg::{States, take_first};
 use crate::expr::internal;
-use crate::expr::metered::array_of;
+use crate::expr::metered::{self, array_of};
 use crate::func::num::wides;
 use crate::func::num::{changed_floats, one_nan};
 use crate::state::{Reader, put_u64, put_value, take_value};
@@ -33,7 +33,7 @@ pub const MAP: Combinator = Combinator {
         let mut zeros = Vec::new();
         if sides.key.base().is_float() {
             let both = array_of(&[Value::Float(0.0), Value::Float(-0.0)], &sides.key)?;
-            let rows = converter.convert_columns(&[both]).map_err(internal)?;
+            let rows = metered::rows(&converter, &[both]).map_err(internal)?;
             zeros.extend(rows.iter().map(|row| row.data().to_vec()));
         }
         Ok(Box::new(ByKey { sides, columns, converter, zeros, groups: Vec::new(), kept: Vec::new(), heap: 0 }))
@@ -318,7 +318,7 @@ impl States for ByKey {
         if *keys.data_type() != self.sides.key.carrier() {
             keys = arrow::compute::cast(&keys, &self.sides.key.carrier()).map_err(internal)?;
         }
-        let rows = self.converter.convert_columns(&[with_one_nan(keys)]).map_err(internal)?;
+        let rows = metered::rows(&self.converter, &[with_one_nan(keys)]).map_err(internal)?;
         let mut parts = Vec::with_capacity(rows.num_rows());
         for (g, length) in groups.iter().zip(lengths) {
             for i in parts.len()..parts.len() + length {
@@ -369,7 +369,7 @@ impl States for ByKey {
             }
         }
         let keys = with_one_nan(array_of(&keys, &self.sides.key)?);
-        let rows = self.converter.convert_columns(&[keys]).map_err(internal)?;
+        let rows = metered::rows(&self.converter, &[keys]).map_err(internal)?;
         for (i, mut state) in states.into_iter().enumerate() {
             let part = self.part(group, rows.row(i).data())?;
             self.columns.iter_mut().try_for_each(|column| column.merge(&mut state, part))?;
