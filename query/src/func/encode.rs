@@ -1,16 +1,14 @@
-//! Values as texts of other alphabets and back: base64, binary digits, code points, the bytes of numbers (reinterpret…),
-//! XML, UUIDs as bytes.
+//! Values as texts of other alphabets and back: base64, binary digits, code points, XML, UUIDs as bytes.
 
 use super::num::*;
+use super::reinterpret::{Raw, bytes_of_type};
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
-use crate::expr::metered::array_of;
-use arrow::array::{Array, ArrayRef, AsArray};
+use arrow::array::ArrayRef;
 use olly_types::text::{
     hex_digit, read_any_base64, read_base64, uuid_from_halves, uuid_to_halves, write_base64, write_base64_url,
     write_uuid,
 };
-use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::String, arity: (1, 1), ..FUNCTION };
@@ -29,20 +27,6 @@ macro_rules! text {
                 let t = Texts::of(c, 0)?;
                 build(c.rows, |r, out| $f(t.get(r), out))
             },
-            ..BASE
-        }
-    };
-}
-macro_rules! reinterpret {
-    ($name:literal, $ty:expr) => {
-        Function {
-            name: $name,
-            family: Family::Conversion,
-            syntax: concat!($name, "(x)"),
-            description: "The bytes read as a little-endian value, padded with zeroes.",
-            examples: &[concat!("SELECT ", $name, "('a')")],
-            infer: |a| bytes_of_type(a, $name).map(|()| $ty),
-            eval: |c| from_bytes(c, &$ty),
             ..BASE
         }
     };
@@ -127,57 +111,6 @@ pub const FUNCTIONS: &[Function] = &[
                 out.extend(codes.iter().map(|n| n.get(r) as u8));
                 Ok(())
             })
-        },
-        ..BASE
-    },
-    reinterpret!("reinterpretAsUInt8", Type::UInt8),
-    reinterpret!("reinterpretAsUInt16", Type::UInt16),
-    reinterpret!("reinterpretAsUInt32", Type::UInt32),
-    reinterpret!("reinterpretAsUInt64", Type::UInt64),
-    reinterpret!("reinterpretAsInt8", Type::Int8),
-    reinterpret!("reinterpretAsInt16", Type::Int16),
-    reinterpret!("reinterpretAsInt32", Type::Int32),
-    reinterpret!("reinterpretAsInt64", Type::Int64),
-    reinterpret!("reinterpretAsInt128", Type::Wide(Wide::Int128)),
-    reinterpret!("reinterpretAsInt256", Type::Wide(Wide::Int256)),
-    reinterpret!("reinterpretAsUInt128", Type::Wide(Wide::UInt128)),
-    reinterpret!("reinterpretAsUInt256", Type::Wide(Wide::UInt256)),
-    reinterpret!("reinterpretAsFloat32", Type::Float32),
-    reinterpret!("reinterpretAsFloat64", Type::Float64),
-    reinterpret!("reinterpretAsDate", Type::Date),
-    reinterpret!("reinterpretAsDateTime", Type::DateTime(None)),
-    Function {
-        name: "reinterpretAsString",
-        family: Family::Conversion,
-        syntax: "reinterpretAsString(x)",
-        description: "The value's little-endian bytes without zeroes at the end.",
-        examples: &["SELECT reinterpretAsString(97)"],
-        infer: |a| super::reinterpret::text_type(a, "reinterpretAsString"),
-        eval: super::reinterpret::text,
-        ..BASE
-    },
-    Function {
-        name: "reinterpretAsFixedString",
-        family: Family::Conversion,
-        syntax: "reinterpretAsFixedString(x)",
-        description: "The value's little-endian bytes.",
-        examples: &["SELECT hex(reinterpretAsFixedString(97))"],
-        infer: |a| {
-            bytes_of_type(a, "reinterpretAsFixedString")?;
-            match &a[0].ty {
-                Type::FixedString(n) => Ok(Type::FixedString(*n)),
-                Type::Uuid => Ok(Type::FixedString(16)),
-                Type::Wide(w) => Ok(Type::FixedString(w.bytes() as u32)),
-                t => match t.carrier().primitive_width() {
-                    Some(n) => Ok(Type::FixedString(n as u32)),
-                    None => Err(illegal(t, "reinterpretAsFixedString")),
-                },
-            }
-        },
-        eval: |c| {
-            let bytes = Raw::of(c)?;
-            let Type::FixedString(n) = c.result else { return Err(illegal(c.result, "reinterpretAsFixedString")) };
-            super::hash::fixed_array(*n as usize, (0..c.rows).map(|r| bytes.get(r)))
         },
         ..BASE
     },
@@ -303,84 +236,6 @@ fn unbin(s: &[u8], out: &mut Vec<u8>) {
         out.push(first);
     }
     out.extend(rest.chunks_exact(8).map(|c| c.iter().fold(0, |n, b| n << 1 | bit(b))));
-}
-
-pub(super) fn bytes_of_type(args: &[Arg], name: &str) -> Result<()> {
-    let ty = &args[0].ty;
-    let fine = ty.is_string()
-        || ty.is_number()
-        || ty.is_decimal()
-        || ty.is_wide()
-        || matches!(ty, Type::Date | Type::Date32 | Type::DateTime(_) | Type::DateTime64(..) | Type::Uuid | Type::Ipv4);
-    if fine { Ok(()) } else { Err(illegal(ty, name)) }
-}
-
-/// The bytes of values as ClickHouse keeps them in memory.
-pub(super) enum Raw {
-    Texts(Texts),
-    Values(Vec<Vec<u8>>),
-}
-
-impl Raw {
-    pub fn of(call: &Call<'_>) -> Result<Raw> {
-        if call.types[0].is_string() {
-            return Ok(Raw::Texts(Texts::of(call, 0)?));
-        }
-        let array = call.array(0)?;
-        let mut out = Vec::with_capacity(call.rows);
-        if call.types[0] == Type::Uuid {
-            let t = Texts::of(call, 0)?;
-            out.extend((0..call.rows).map(|r| t.get(r).iter().rev().copied().collect::<Vec<u8>>()));
-            return Ok(Raw::Values(out));
-        }
-        if let Type::Wide(w) = &call.types[0] {
-            let values = array.as_fixed_size_binary();
-            for row in 0..values.len() {
-                let mut bytes = Vec::with_capacity(w.bytes());
-                w.put_wire(values.value(row), &mut bytes);
-                out.push(bytes);
-            }
-            return Ok(Raw::Values(out));
-        }
-        let width = call.types[0].carrier().primitive_width().ok_or_else(|| illegal(&call.types[0], "reinterpret"))?;
-        super::hash::each_raw(&array, width, |_, bytes| out.push(bytes.to_vec()))?;
-        Ok(Raw::Values(out))
-    }
-    pub fn get(&self, row: usize) -> &[u8] {
-        match self {
-            Raw::Texts(t) => t.get(row),
-            Raw::Values(v) => v.get(row).map_or(&[], Vec::as_slice),
-        }
-    }
-}
-
-fn from_bytes(call: &Call<'_>, ty: &Type) -> Result<ArrayRef> {
-    let raw = Raw::of(call)?;
-    if let Type::Wide(w) = ty {
-        let value = |r| {
-            let mut bytes: Vec<u8> = raw.get(r).iter().take(w.bytes()).copied().collect();
-            bytes.resize(w.bytes(), 0);
-            w.from_wire(&mut bytes);
-            Value::Bytes(bytes.into())
-        };
-        return array_of(&(0..call.rows).map(value).collect::<Vec<_>>(), ty);
-    }
-    let width = ty.carrier().primitive_width().unwrap_or(8);
-    let values: Vec<Value> = (0..call.rows)
-        .map(|r| {
-            let n = raw.get(r).iter().take(width).rev().fold(0u64, |n, b| n << 8 | u64::from(*b));
-            match ty {
-                Type::Float32 => Value::Float(olly_types::value::widened(f32::from_bits(n as u32))),
-                Type::Float64 => Value::Float(f64::from_bits(n)),
-                Type::Int8 => Value::Int(i64::from(n as i8)),
-                Type::Int16 => Value::Int(i64::from(n as i16)),
-                Type::Int32 => Value::Int(i64::from(n as i32)),
-                Type::Int64 => Value::Int(n as i64),
-                _ => Value::UInt(n),
-            }
-        })
-        .collect();
-    array_of(&values, ty)
 }
 
 fn bin(call: &Call<'_>) -> Result<ArrayRef> {

@@ -142,7 +142,7 @@ pub const FUNCTIONS: &[Function] = &[
             false => Err(illegal(&a[0].ty, "hiveHash")),
         },
         eval: |c| {
-            let t = super::encode::Raw::of(c)?;
+            let t = super::reinterpret::Raw::of(c)?;
             Ok(array((0..c.rows).map(|r| java_text(t.get(r)) & i32::MAX).collect::<Vec<i32>>()))
         },
         ..HASH
@@ -517,7 +517,7 @@ fn java(call: &Call<'_>) -> Result<ArrayRef> {
         return Ok(array((0..call.rows).map(|r| java_text(t.get(r))).collect::<Vec<i32>>()));
     }
     if !(call.types[0].is_signed_integer() || call.types[0] == Type::Date32) {
-        let bytes = super::encode::Raw::of(call)?;
+        let bytes = super::reinterpret::Raw::of(call)?;
         return Ok(array((0..call.rows).map(|r| java_text(bytes.get(r))).collect::<Vec<i32>>()));
     }
     let wide = call.types[0] == Type::Int64;

@@ -1,17 +1,31 @@
 //! reinterpret: the bytes of a value in memory, read as another type's.
 
-use super::array::{bounds, flat, list_of};
-use super::encode::{Raw, bytes_of_type};
-use super::hash::fixed_array;
+use super::array::{bounds, flat, list_of, lists};
+use super::hash::each_raw;
 use super::num::illegal;
-use super::text::build;
+use super::text::{Texts, build};
 use super::{Arg, Call, Column, FUNCTION, Family, Function};
-use crate::expr::metered::{array_of, hold_fixed};
-use arrow::array::ArrayRef;
-use olly_types::text::uuid_from_halves;
+use crate::expr::{internal, metered};
+use arrow::array::{Array, ArrayData, ArrayRef, AsArray, make_array};
+use arrow::buffer::MutableBuffer;
+use arrow::datatypes::DataType;
+use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type, Value};
 
-const BASE: Function = Function { family: Family::Conversion, ..FUNCTION };
+const BASE: Function = Function { family: Family::Conversion, arity: (1, 1), eval: reinterpret, ..FUNCTION };
+
+macro_rules! reinterpret {
+    ($name:literal, $ty:expr) => {
+        Function {
+            name: $name,
+            syntax: concat!($name, "(x)"),
+            description: "The bytes read as a little-endian value, padded with zeroes.",
+            examples: &[concat!("SELECT ", $name, "('a')")],
+            infer: |a| bytes_of_type(a, $name).map(|()| $ty),
+            ..BASE
+        }
+    };
+}
 
 pub const FUNCTIONS: &[Function] = &[
     Function {
@@ -21,17 +35,50 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value's bytes in memory as a type, without its last ones or filled up with zeroes.",
         examples: &["SELECT reinterpret(toInt8(-1), 'UInt8')"],
         infer: reinterpreted_type,
-        eval: |c| reinterpret(c, c.result),
         ..BASE
     },
     Function {
         name: "reinterpretAsUUID",
-        arity: (1, 1),
         syntax: "reinterpretAsUUID(x)",
         description: "The bytes as those of a UUID in memory, filled up with zeroes.",
         examples: &["SELECT reinterpretAsUUID(reverse(unhex('000102030405060708090a0b0c0d0e0f')))"],
         infer: |a| bytes_of_type(a, "reinterpretAsUUID").map(|()| Type::Uuid),
-        eval: |c| reinterpret(c, &Type::Uuid),
+        ..BASE
+    },
+    reinterpret!("reinterpretAsUInt8", Type::UInt8),
+    reinterpret!("reinterpretAsUInt16", Type::UInt16),
+    reinterpret!("reinterpretAsUInt32", Type::UInt32),
+    reinterpret!("reinterpretAsUInt64", Type::UInt64),
+    reinterpret!("reinterpretAsInt8", Type::Int8),
+    reinterpret!("reinterpretAsInt16", Type::Int16),
+    reinterpret!("reinterpretAsInt32", Type::Int32),
+    reinterpret!("reinterpretAsInt64", Type::Int64),
+    reinterpret!("reinterpretAsInt128", Type::Wide(Wide::Int128)),
+    reinterpret!("reinterpretAsInt256", Type::Wide(Wide::Int256)),
+    reinterpret!("reinterpretAsUInt128", Type::Wide(Wide::UInt128)),
+    reinterpret!("reinterpretAsUInt256", Type::Wide(Wide::UInt256)),
+    reinterpret!("reinterpretAsFloat32", Type::Float32),
+    reinterpret!("reinterpretAsFloat64", Type::Float64),
+    reinterpret!("reinterpretAsDate", Type::Date),
+    reinterpret!("reinterpretAsDateTime", Type::DateTime(None)),
+    Function {
+        name: "reinterpretAsString",
+        syntax: "reinterpretAsString(x)",
+        description: "The value's little-endian bytes without zeroes at the end.",
+        examples: &["SELECT reinterpretAsString(97)"],
+        infer: |a| text_type(a, "reinterpretAsString"),
+        ..BASE
+    },
+    Function {
+        name: "reinterpretAsFixedString",
+        syntax: "reinterpretAsFixedString(x)",
+        description: "The value's little-endian bytes.",
+        examples: &["SELECT hex(reinterpretAsFixedString(97))"],
+        infer: |a| {
+            bytes_of_type(a, "reinterpretAsFixedString")?;
+            let width = width_of(&a[0].ty).ok_or_else(|| illegal(&a[0].ty, "reinterpretAsFixedString"))?;
+            Ok(Type::FixedString(width as u32))
+        },
         ..BASE
     },
 ];
@@ -45,7 +92,7 @@ fn reinterpreted_type(args: &[Arg]) -> Result<Type> {
     if let Type::Array(element) = &to {
         let why = match from.is_string() {
             false => "only String or FixedString can be reinterpreted as array",
-            true if element_width(element).is_none() => "the array element type is not fixed length",
+            true if !is_element(element) => "the array element type is not fixed length",
             true => return Ok(to),
         };
         let text = format!("Cannot reinterpret {from} as {to} because {why}");
@@ -61,13 +108,13 @@ fn reinterpreted_type(args: &[Arg]) -> Result<Type> {
     let known = match &to {
         Type::FixedString(_) => *from != Type::String,
         Type::String | Type::Date | Type::DateTime(_) | Type::DateTime64(..) | Type::Uuid => true,
-        ty => ty.is_number() || ty.is_decimal(),
+        ty => ty.is_number() || ty.is_decimal() || ty.is_wide(),
     };
     if known { Ok(to) } else { Err(illegal(&to, "reinterpret")) }
 }
 
 /// Of a value as a String: also of an array whose elements lie side by side in ClickHouse's memory.
-pub(super) fn text_type(args: &[Arg], name: &str) -> Result<Type> {
+fn text_type(args: &[Arg], name: &str) -> Result<Type> {
     let Type::Array(item) = &args[0].ty else { return bytes_of_type(args, name).map(|()| Type::String) };
     match item.without_low_cardinality() {
         Type::FixedString(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6 | Type::Time(_) | Type::Interval(_) => {}
@@ -78,7 +125,7 @@ pub(super) fn text_type(args: &[Arg], name: &str) -> Result<Type> {
 }
 
 /// See [`text_type`].
-pub(super) fn text(call: &Call<'_>) -> Result<ArrayRef> {
+fn text(call: &Call<'_>) -> Result<ArrayRef> {
     let Type::Array(item) = &call.types[0] else {
         let (raw, whole) = (Raw::of(call)?, call.types[0] == Type::String);
         return build(call.rows, |row, out| {
@@ -102,70 +149,93 @@ pub(super) fn text(call: &Call<'_>) -> Result<ArrayRef> {
     })
 }
 
-/// Bytes of an element in memory, where all of a type's values have as many.
-fn element_width(ty: &Type) -> Option<usize> {
-    match ty {
-        Type::FixedString(width) => Some(*width as usize),
-        Type::Uuid => Some(16),
-        Type::Date | Type::Date32 | Type::DateTime(_) | Type::DateTime64(..) => ty.carrier().primitive_width(),
-        ty if ty.is_number() => ty.carrier().primitive_width(),
-        _ => None,
+pub(super) fn bytes_of_type(args: &[Arg], name: &str) -> Result<()> {
+    let ty = &args[0].ty;
+    let fine = ty.is_string()
+        || ty.is_number()
+        || ty.is_decimal()
+        || ty.is_wide()
+        || matches!(ty, Type::Date | Type::Date32 | Type::DateTime(_) | Type::DateTime64(..) | Type::Uuid | Type::Ipv4);
+    if fine { Ok(()) } else { Err(illegal(ty, name)) }
+}
+
+/// The bytes of values as ClickHouse keeps them in memory.
+pub(super) enum Raw {
+    Texts(Texts),
+    /// One behind the other, each of this width.
+    Values(Vec<u8>, usize),
+}
+
+impl Raw {
+    /// Of the first argument.
+    pub fn of(call: &Call<'_>) -> Result<Raw> {
+        let ty = &call.types[0];
+        if ty.is_string() {
+            return Ok(Raw::Texts(Texts::of(call, 0)?));
+        }
+        let (array, width) = (call.array(0)?, width_of(ty).ok_or_else(|| illegal(ty, "reinterpret"))?);
+        let mut bytes = Vec::with_capacity(array.len() * width);
+        match (ty, array.as_fixed_size_binary_opt()) {
+            (Type::Wide(w), Some(all)) => (0..all.len()).for_each(|row| w.put_wire(all.value(row), &mut bytes)),
+            (Type::Uuid, Some(all)) => (0..all.len()).for_each(|row| bytes.extend(all.value(row).iter().rev())),
+            _ => each_raw(&array, width, |_, value| bytes.extend_from_slice(value))?,
+        }
+        Ok(Raw::Values(bytes, width))
+    }
+
+    pub fn get(&self, row: usize) -> &[u8] {
+        match self {
+            Raw::Texts(texts) => texts.get(row),
+            Raw::Values(bytes, width) => bytes.get(row * width..(row + 1) * width).unwrap_or_default(),
+        }
     }
 }
 
-fn elements(bytes: &[u8], ty: &Type) -> Result<Value> {
-    let width = element_width(ty).unwrap_or(1).max(1);
-    if !bytes.len().is_multiple_of(width) {
-        return Err(Error::new(Code::BadArguments, "Incorrect length argument for method ColumnArray::insertData"));
+/// Bytes of a value in memory, where all of a type have as many.
+fn width_of(ty: &Type) -> Option<usize> {
+    match ty.carrier() {
+        DataType::FixedSizeBinary(width) => Some(width as usize),
+        other => other.primitive_width(),
     }
-    let element = |bytes: &[u8]| match ty {
-        Type::FixedString(_) => Value::bytes(bytes),
-        _ => value(bytes, ty),
-    };
-    Ok(Value::Array(bytes.chunks_exact(width).map(element).collect()))
 }
 
-fn reinterpret(call: &Call<'_>, to: &Type) -> Result<ArrayRef> {
-    if *to == Type::String {
+/// Whether a text can be cut into elements of the type.
+fn is_element(ty: &Type) -> bool {
+    let is_number = ty.is_number() || ty.is_decimal() || ty.is_wide() || ty.is_temporal();
+    is_number || matches!(ty, Type::FixedString(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6)
+}
+
+fn reinterpret(call: &Call<'_>) -> Result<ArrayRef> {
+    if *call.result == Type::String {
         return text(call);
     }
     let raw = Raw::of(call)?;
-    match to {
-        Type::Array(ty) => {
-            let values = (0..call.rows).map(|row| elements(raw.get(row), ty)).collect::<Result<Vec<Value>>>()?;
-            array_of(&values, to)
-        }
-        Type::FixedString(width) => {
-            // Each by itself, and all in a row.
-            hold_fixed(2 * call.rows, to)?;
-            let value = |row| {
-                let mut bytes = raw.get(row).to_vec();
-                bytes.resize(*width as usize, 0);
-                bytes
-            };
-            fixed_array(*width as usize, (0..call.rows).map(value))
-        }
-        _ => {
-            let values: Vec<Value> = (0..call.rows).map(|row| value(raw.get(row), to)).collect();
-            array_of(&values, to)
-        }
+    let rows = || (0..call.rows).map(|row| raw.get(row));
+    let Type::Array(item) = call.result else { return values(rows(), call.rows, call.result) };
+    let width = width_of(item).unwrap_or(1).max(1);
+    if !rows().all(|bytes| bytes.len().is_multiple_of(width)) {
+        return Err(Error::new(Code::BadArguments, "Incorrect length argument for method ColumnArray::insertData"));
     }
+    let lengths: Vec<usize> = rows().map(|bytes| bytes.len() / width).collect();
+    let items = values(rows().flat_map(|bytes| bytes.chunks_exact(width)), lengths.iter().sum(), item)?;
+    lists(call.result, lengths, items)
 }
 
-/// The value whose first bytes in memory are these, the lowest first.
-fn value(bytes: &[u8], ty: &Type) -> Value {
-    let width = if *ty == Type::Uuid { 16 } else { ty.carrier().primitive_width().unwrap_or(1) };
-    let n = bytes.iter().take(width).rev().fold(0u128, |n, b| n << 8 | u128::from(*b));
-    // As a signed number of the width.
-    let spare = 128 - 8 * width as u32;
-    let signed = (n << spare) as i128 >> spare;
-    match ty {
-        Type::Uuid => Value::bytes(uuid_from_halves(n as u64, (n >> 64) as u64)),
-        Type::Bool => Value::UInt(u64::from(n != 0)),
-        Type::Float32 => Value::Float(olly_types::value::widened(f32::from_bits(n as u32))),
-        Type::Float64 => Value::Float(f64::from_bits(n as u64)),
-        Type::Decimal(..) => Value::Decimal(signed),
-        ty if ty.is_signed_integer() || matches!(ty, Type::DateTime64(..)) => Value::Int(signed as i64),
-        _ => Value::UInt(n as u64),
+/// The `count` values whose first bytes in memory are these, the lowest first; zeroes follow.
+fn values<'a>(firsts: impl Iterator<Item = &'a [u8]>, count: usize, ty: &Type) -> Result<ArrayRef> {
+    let width = width_of(ty).ok_or_else(|| illegal(ty, "reinterpret"))?;
+    metered::ask(count.saturating_mul(width))?;
+    let mut bytes = MutableBuffer::from_len_zeroed(count * width);
+    for (value, first) in bytes.chunks_exact_mut(width).zip(firsts) {
+        let given = first.len().min(width);
+        value[..given].copy_from_slice(&first[..given]);
     }
+    match ty {
+        Type::Wide(w) => w.from_wire(&mut bytes),
+        Type::Uuid => bytes.chunks_exact_mut(width).for_each(<[u8]>::reverse),
+        Type::Bool => bytes.iter_mut().for_each(|byte| *byte = u8::from(*byte != 0)),
+        _ => {}
+    }
+    let data = ArrayData::builder(ty.carrier()).len(count).add_buffer(bytes.into()).build();
+    data.map(make_array).map_err(internal)
 }

@@ -93,18 +93,23 @@ fn compare(call: &Call<'_>) -> Result<ArrayRef> {
         _ => Err(illegal(&call.types[i], "compareSubstrings")),
     };
     let (from_a, from_b, bytes) = (number(2)?, number(3)?, number(4)?);
-    let part = |s: &[u8], from: usize| -> std::ops::Range<usize> {
-        let from = from.min(s.len());
-        from..from.saturating_add(bytes).min(s.len())
-    };
     let order = |r| {
-        let (a, b) = (a.get(r), b.get(r));
-        // Bytes have a sign here.
-        let signed =
-            |s: &[u8], from| s.get(part(s, from)).unwrap_or_default().iter().map(|b| *b as i8).collect::<Vec<_>>();
-        signed(a, from_a).cmp(&signed(b, from_b)) as i8
+        let (a, b) = (part(a.get(r), from_a, bytes), part(b.get(r), from_b, bytes));
+        if a.is_empty() || b.is_empty() {
+            return a.len().cmp(&b.len()) as i8;
+        }
+        // As in ClickHouse, bytes have a sign where both have one, and zeros at the end of the longer part do not count.
+        let common = a.len().min(b.len());
+        let differing = a.iter().zip(b).find(|(a, b)| a != b).map(|(a, b)| (*a as i8).cmp(&(*b as i8)));
+        let goes_on = |part: &[u8]| part[common..].iter().any(|byte| *byte != 0);
+        differing.unwrap_or_else(|| goes_on(a).cmp(&goes_on(b))) as i8
     };
     Ok(array((0..call.rows).map(order).collect::<Vec<i8>>()))
+}
+
+fn part(text: &[u8], from: usize, most: usize) -> &[u8] {
+    let rest = text.get(from..).unwrap_or_default();
+    &rest[..most.min(rest.len())]
 }
 
 /// The text with each number's length before it, leading zeroes left out. Lengths are written so that they sort themselves:

@@ -142,28 +142,28 @@ const MIN_SECONDS: i64 = -62_167_219_200;
 /// 9999-12-31 23:59:59.
 const MAX_SECONDS: i64 = 253_402_300_799;
 
-/// Year, month, day of days since 1970-01-01.
+/// Year, month, day of days since 1970-01-01, by Neri and Schneider, "Euclidean affine functions and their application to calendar
+/// algorithms" (2022). Its years begin in March, and 400 of them are an era.
+#[inline]
 pub fn civil_from_days(days: i64) -> (i64, u8, u8) {
-    let z = days + 719_468;
-    let era = z.div_euclid(146_097);
-    let doe = z.rem_euclid(146_097);
-    let yoe = (doe - doe / 1460 + doe / 36_524 - doe / 146_096) / 365;
-    let doy = doe - (365 * yoe + yoe / 4 - yoe / 100);
-    let mp = (5 * doy + 2) / 153;
-    let day = (doy - (153 * mp + 2) / 5 + 1) as u8;
-    let month = if mp < 10 { mp + 3 } else { mp - 9 } as u8;
-    (yoe + era * 400 + i64::from(month <= 2), month, day)
+    let days = days + 719_468;
+    let (era, quarters) = (days.div_euclid(146_097), 4 * days.rem_euclid(146_097) as u32 + 3);
+    let (century, quarters) = (quarters / 146_097, (quarters % 146_097) | 3);
+    let (year, day_of_year) = (100 * century + quarters / 1461, quarters % 1461 / 4);
+    let both = 2141 * day_of_year + 197_913;
+    let (month, day) = ((both >> 16) as u8, ((both & 0xffff) / 2141 + 1) as u8);
+    let is_next_year = month > 12;
+    (era * 400 + i64::from(year) + i64::from(is_next_year), if is_next_year { month - 12 } else { month }, day)
 }
 
 /// Days since 1970-01-01.
+#[inline]
 pub fn days_from_civil(year: i64, month: u8, day: u8) -> i64 {
     let y = year - i64::from(month <= 2);
-    let era = y.div_euclid(400);
-    let yoe = y.rem_euclid(400);
-    let m = i64::from(month);
-    let doy = (153 * (if m > 2 { m - 3 } else { m + 9 }) + 2) / 5 + i64::from(day) - 1;
-    let doe = yoe * 365 + yoe / 4 - yoe / 100 + doy;
-    era * 146_097 + doe - 719_468
+    let (era, yoe) = (y.div_euclid(400), y.rem_euclid(400) as u32);
+    let m = u32::from(month);
+    let doe = yoe * 365 + yoe / 4 - yoe / 100 + (153 * (if m > 2 { m - 3 } else { m + 9 }) + 2) / 5;
+    era * 146_097 + i64::from(doe) + i64::from(day) - 1 - 719_468
 }
 
 fn two(n: u8, out: &mut Vec<u8>) {
@@ -400,4 +400,26 @@ pub fn parse_datetime_basic(b: &[u8], zone: Zone, precision: Option<u8>) -> Resu
         ));
     }
     Ok(v)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_day_follows_the_one_before_it() {
+        assert_eq!(civil_from_days(0), (1970, 1, 1));
+        let around = |day: i64| day - 150_000..day + 150_000;
+        for days in [-719_468, 0, -1 << 50, 1 << 50].into_iter().flat_map(around) {
+            let (year, month, day) = civil_from_days(days);
+            let is_leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
+            let last = [31, 28 + u8::from(is_leap), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][usize::from(month) - 1];
+            let next = match (day == last, month == 12) {
+                (false, _) => (year, month, day + 1),
+                (true, false) => (year, month + 1, 1),
+                (true, true) => (year + 1, 1, 1),
+            };
+            assert_eq!((civil_from_days(days + 1), days_from_civil(year, month, day)), (next, days));
+        }
+    }
 }
