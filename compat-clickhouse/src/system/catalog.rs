@@ -216,9 +216,9 @@ fn totals_of(
     }
 }
 
-/// ClickHouse's TinyLog does not know them.
+/// ClickHouse's TinyLog knows only that it has none.
 fn known_rows(t: &TableSchema, rows: u64) -> Option<u64> {
-    (t.engine != Engine::TinyLog).then_some(rows)
+    (t.engine != Engine::TinyLog || rows == 0).then_some(rows)
 }
 
 /// A table's row; `rows`: those that a temporary table has, which is no other's.

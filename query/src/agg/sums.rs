@@ -320,7 +320,7 @@ impl AvgWeighted {
     /// `types`: of values and weights. Wide weights count as floats; by other integers a wide value keeps its lowest 64 bits.
     pub fn states(types: &[Type]) -> Box<dyn States> {
         let weights = if types[1].is_wide_integer() { Type::Float64 } else { types[1].clone() };
-        let seen = [weights.clone(), weights.clone()];
+        let seen = [if weights.is_float() { Type::Float64 } else { Type::UInt64 }, weights.clone()];
         narrowing(Box::new(AvgWeighted { weights, groups: Vec::new() }), types, &seen)
     }
     fn add(&self, a: u64, b: u64) -> u64 {

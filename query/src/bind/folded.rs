@@ -220,15 +220,7 @@ impl Binder<'_> {
             let order = vec![place.expr()];
             let plan = Plan::Fold {
                 input: plan.into(),
-                fold: Fold {
-                    keys,
-                    order,
-                    sign: None,
-                    runs_of: None,
-                    pairs_of: None,
-                    stay: Stay::First,
-                    in_any_order: false,
-                },
+                fold: Fold { keys, order, sign: None, runs_of: None, pairs_of: None, stay: Stay::First },
             };
             let bound = Bound { plan, columns: outputs([&place].into_iter()), totals: None };
             return Ok(Placed { schema, bound, stored: Vec::new() });
@@ -359,7 +351,6 @@ impl Binder<'_> {
             runs_of: group.filter(|_| folding == Folding::Collapsing),
             pairs_of: group.filter(|_| folding == Folding::VersionedCollapsing),
             stay,
-            in_any_order: false,
         };
         let plan = Plan::Fold { input: input.into(), fold: own };
         let Some(deleted) = named(&fold.deleted)?.filter(|_| reader == Reader::Query) else { return Ok(plan) };

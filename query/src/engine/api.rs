@@ -4,6 +4,7 @@
 
 use super::{Block, ClientInfo, Disk, ExternalTable, Given, ProcessList, QueryCounters, QueryGuard, Session};
 use crate::expr::CancelToken;
+use crate::expr::copies::of_widest_row;
 use async_trait::async_trait;
 use olly_types::budget::{Budget, Reservation};
 use olly_types::schema::{TableRef, TableSchema};
@@ -150,13 +151,10 @@ impl RowStream {
     /// The next block of at least one row, or None at the end.
     pub async fn next(&mut self) -> Result<Option<Block>> {
         loop {
-            match self.source.next().await {
+            let next = self.source.next().await;
+            match next.and_then(|block| block.map(|block| self.counted(block)).transpose()) {
                 Ok(Some(block)) if block.rows == 0 => continue,
-                Ok(Some(block)) => {
-                    self.counters.result_rows.fetch_add(block.rows as u64, Ordering::Relaxed);
-                    self.counters.result_bytes.fetch_add(block.bytes(), Ordering::Relaxed);
-                    return Ok(Some(block));
-                }
+                Ok(Some(block)) => return Ok(Some(block)),
                 Ok(None) => {
                     if let Some(f) = self.finish.take() {
                         f.done(Ok(()));
@@ -169,6 +167,16 @@ impl RowStream {
                 }
             }
         }
+    }
+    /// Counts a block that goes out; 241 where one of its rows could not be written.
+    fn counted(&self, block: Block) -> Result<Block> {
+        if block.rows > 0 {
+            let (bytes, arrays) = (block.bytes(), Vec::from_iter(block.columns.iter().map(|(_, _, a)| Arc::clone(a))));
+            self.memory.reserve(of_widest_row(&arrays, bytes)).map(drop)?;
+            self.counters.result_rows.fetch_add(block.rows as u64, Ordering::Relaxed);
+            self.counters.result_bytes.fetch_add(bytes, Ordering::Relaxed);
+        }
+        Ok(block)
     }
     /// Tells the query log of an error that ends it, such as one of its format. Else it would have been cancelled there.
     pub fn fail(&mut self, e: &Error) {

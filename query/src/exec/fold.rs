@@ -7,7 +7,7 @@ use super::gather::Keys;
 use super::held::held_bytes;
 use super::node::only;
 use super::rows::RowOperator;
-use super::sort::{Parted, SPILLS_FROM, Sort, parted};
+use super::sort::{Latest, SPILLS_FROM, Sort, latest};
 use crate::expr::metered;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayRef, AsArray, RecordBatch, RecordBatchOptions};
@@ -19,6 +19,7 @@ use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use futures::{StreamExt, TryStreamExt};
 use olly_types::budget::Reservation;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Which rows of a key stay.
@@ -26,6 +27,8 @@ use std::sync::Arc;
 pub enum Stay {
     First,
     Last,
+    /// The same for a reader that does not see their order. Its rows come unsorted, and the last has the greatest of the node's other columns.
+    LastInAnyOrder,
     /// Of rows of which some cancel others: the last, where it is not cancelled, and the first that cancels, where there was nothing
     /// for it to cancel (CollapsingMergeTree).
     Uncancelled {
@@ -43,13 +46,11 @@ pub struct FoldRows {
     pub keys: usize,
     /// Columns that are equal in all rows of a key.
     pub constant: Vec<String>,
-    /// The rows come and go in no order, and of two of a key the later one has the greater of the node's other columns. For [`Stay::Last`].
-    pub in_any_order: bool,
 }
 
 impl RowOperator for FoldRows {
     fn name(&self) -> &'static str {
-        if self.in_any_order { "UnorderedFoldExec" } else { "FoldExec" }
+        if self.stay == Stay::LastInAnyOrder { "LatestRowsExec" } else { "FoldExec" }
     }
     fn prunable(&self) -> bool {
         true
@@ -65,7 +66,10 @@ impl RowOperator for FoldRows {
     ) -> DfResult<SendableRecordBatchStream> {
         let (input, places) = (only(inputs, "FINAL")?, keys.first().map_or(&[][..], Vec::as_slice));
         let (key, more) = places.split_at(self.keys.min(places.len()));
-        if self.in_any_order { latest(input, key, places, env) } else { folded(input, self.stay, key, more, env) }
+        match self.stay {
+            Stay::LastInAnyOrder => in_any_order(input, key, places, env),
+            stay => folded(input, stay, key, more, env),
+        }
     }
 }
 
@@ -110,8 +114,8 @@ fn folded(
     Ok(Box::pin(RecordBatchStreamAdapter::new(schema, folded)))
 }
 
-/// Of each key the last row by the columns at `order`, which begin with those at `key`. Only rows that share their key are sorted.
-fn latest(
+/// Of each key the last row by the columns at `order`, which begin with those at `key`.
+fn in_any_order(
     input: SendableRecordBatchStream,
     key: &[usize],
     order: &[usize],
@@ -119,16 +123,20 @@ fn latest(
 ) -> DfResult<SendableRecordBatchStream> {
     let schema = input.schema();
     let by = |place: &usize| PhysicalSortExpr::new_default(Arc::new(Column::new(schema.field(*place).name(), *place)));
-    let [Some(by_key), Some(order)] = [key, order].map(|places| LexOrdering::new(places.iter().map(by))) else {
-        return Err(DataFusionError::Internal("FINAL in any order without a key".into()));
+    let Some(order) = LexOrdering::new(order.iter().map(by)) else {
+        return Err(DataFusionError::Internal("FINAL without an order of rows".into()));
     };
     let sort = Sort::new(Arc::clone(&schema), &order, 1, SPILLS_FROM, env)?;
     let (key, env) = (key.to_vec(), Arc::clone(env));
     let rows = async move {
-        let Parted { alone, others } = parted(&sort, input.boxed(), &by_key).await?;
-        let alone = sort.blocks(alone);
-        let others = sort.sorted(others, None, super::run::runtime(&env, 1).map_err(to_df)?)?;
-        DfResult::<_>::Ok(folded(others, Stay::Last, &key, &[], &env)?.chain(alone))
+        // An ordering has each column once.
+        match latest(&sort, input.boxed(), key.iter().collect::<BTreeSet<_>>().len()).await? {
+            Latest::Found(rows) => Ok(sort.blocks(rows)),
+            Latest::Among(rows) => {
+                let sorted = sort.sorted(rows, None, super::run::runtime(&env, 1).map_err(to_df)?)?;
+                folded(sorted, Stay::Last, &key, &[], &env)
+            }
+        }
     };
     Ok(Box::pin(RecordBatchStreamAdapter::new(schema, futures::stream::once(rows).try_flatten())))
 }
@@ -156,7 +164,7 @@ impl Group {
     fn add(&mut self, place: Place, sign: i8, stay: Stay) -> Option<Place> {
         match stay {
             Stay::First => drop(self.last.get_or_insert(place)),
-            Stay::Last => self.last = Some(place),
+            Stay::Last | Stay::LastInAnyOrder => self.last = Some(place),
             Stay::Uncancelled { .. } => {
                 self.ends_positive = sign > 0;
                 if self.ends_positive {
@@ -180,7 +188,7 @@ impl Group {
     #[inline(always)]
     fn end(self, stay: Stay, out: &mut Vec<Place>) {
         match stay {
-            Stay::First | Stay::Last => out.extend(self.last),
+            Stay::First | Stay::Last | Stay::LastInAnyOrder => out.extend(self.last),
             Stay::Unpaired => out.extend(self.unpaired),
             // As ClickHouse's CollapsingSortedAlgorithm has it.
             Stay::Uncancelled { positive } => {

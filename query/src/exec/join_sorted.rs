@@ -5,6 +5,7 @@
 
 use super::join_index::{Index, Row};
 use super::sort::words;
+use crate::expr::metered;
 use crate::plan::{Comparison, Inequality};
 use arrow::array::{ArrayRef, RecordBatch};
 use arrow::compute::SortOptions;
@@ -16,8 +17,8 @@ use std::sync::Arc;
 
 /// The values of one side.
 pub(super) enum Values {
-    /// Of integers and floats.
-    Words(Vec<u64>),
+    /// Of integers and floats, with whether they descend.
+    Words(Vec<u64>, bool),
     /// Of other types, with what makes them.
     Bytes(Rows, Arc<RowConverter>),
 }
@@ -28,7 +29,7 @@ type Value<'a> = (u64, &'a [u8]);
 impl Values {
     fn new(ty: &DataType, descending: bool) -> DfResult<Values> {
         if ty.is_integer() || ty.is_floating() {
-            return Ok(Values::Words(Vec::new()));
+            return Ok(Values::Words(Vec::new(), descending));
         }
         let field = SortField::new_with_options(ty.clone(), SortOptions::default().with_descending(descending));
         let converter = RowConverter::new(vec![field])?;
@@ -38,15 +39,15 @@ impl Values {
     /// None yet, of those that compare with these.
     fn others(&self) -> Values {
         match self {
-            Values::Words(_) => Values::Words(Vec::new()),
+            Values::Words(_, descending) => Values::Words(Vec::new(), *descending),
             Values::Bytes(_, converter) => Values::Bytes(converter.empty_rows(0, 0), Arc::clone(converter)),
         }
     }
 
-    fn append(&mut self, column: &ArrayRef, descending: bool) -> DfResult<()> {
+    fn append(&mut self, column: &ArrayRef) -> DfResult<()> {
         match self {
-            Values::Words(own) => own.extend(words(column, descending)?),
-            Values::Bytes(rows, converter) => converter.append(rows, std::slice::from_ref(column))?,
+            Values::Words(own, descending) => own.extend(words(column, *descending)?),
+            Values::Bytes(rows, converter) => metered::append(converter, rows, std::slice::from_ref(column))?,
         }
         Ok(())
     }
@@ -54,19 +55,19 @@ impl Values {
     #[inline]
     fn at(&self, i: usize) -> Value<'_> {
         match self {
-            Values::Words(words) => (words[i], &[]),
+            Values::Words(words, _) => (words[i], &[]),
             Values::Bytes(rows, _) => (0, rows.row(i).data()),
         }
     }
 
     fn words(&self) -> Option<&[u64]> {
-        if let Values::Words(words) = self { Some(words) } else { None }
+        if let Values::Words(words, _) = self { Some(words) } else { None }
     }
 
     /// What they take, with the place of each row.
     fn bytes(&self) -> usize {
         match self {
-            Values::Words(words) => words.capacity() * size_of::<u64>() + words.len() * size_of::<Row>(),
+            Values::Words(words, _) => words.capacity() * size_of::<u64>() + words.len() * size_of::<Row>(),
             Values::Bytes(rows, _) => rows.size() + rows.num_rows() * size_of::<Row>(),
         }
     }
@@ -122,7 +123,7 @@ impl Sorted {
 
     /// Notes the next batch of kept rows.
     pub(super) fn add(&mut self, batch: &RecordBatch) -> DfResult<()> {
-        self.by.iter_mut().try_for_each(|own| own.kept.append(batch.column(own.of.right), own.of.order.is_less()))
+        self.by.iter_mut().try_for_each(|own| own.kept.append(batch.column(own.of.right)))
     }
 
     /// What it takes, at the time of [`Sorted::close`]: a row's place is there once more while they are sorted, and in `best`.
@@ -154,7 +155,7 @@ impl Sorted {
     pub(super) fn sought(&self, left: &RecordBatch) -> DfResult<Vec<Values>> {
         let of = |own: &Compared| {
             let mut values = own.kept.others();
-            values.append(left.column(own.of.left), own.of.order.is_less()).map(|()| values)
+            values.append(left.column(own.of.left)).map(|()| values)
         };
         self.by.iter().map(of).collect()
     }

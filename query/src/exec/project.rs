@@ -11,6 +11,7 @@ use super::guard::{Portion, TARGET, parted};
 use super::held::{compacted, held_bytes};
 use super::node::{Env, over_one_input, plain_properties};
 use super::turns::in_turns;
+use crate::expr::copies::of_widest_row;
 use crate::expr::meter;
 use crate::plan::udf::{from_df, to_df};
 use arrow::array::{ArrayRef, RecordBatch, RecordBatchOptions};
@@ -248,6 +249,7 @@ impl Projected {
             }
             Ok(())
         })?;
+        self.env.memory.reserve(of_widest_row(values.columns(), long)).map(drop).map_err(|e| to_df(Error::from(e)))?;
         self.portion.saw(rows, long.max(meter::take_peak()));
         Ok(values)
     }

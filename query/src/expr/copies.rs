@@ -5,6 +5,8 @@
 
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::{DataType, UInt32Type};
+use olly_types::batch::{held_bytes, spread_bytes_by_row};
+use olly_types::limits;
 
 /// Bytes of a text's view.
 const VIEW: usize = 16;
@@ -16,6 +18,15 @@ fn width(ty: &DataType) -> usize {
         DataType::BinaryView => VIEW,
         other => olly_types::ty::fixed_width(other).unwrap_or(4),
     }
+}
+
+/// The items of one array may all be views of one long text. Most who take it copy it item by item, as a text or a state, before they know
+/// what that takes; and where rows can be parted, one row cannot. So a row goes on only where there is room for this: two such copies of the widest.
+/// `bytes`: of one copy of all rows. Where they are few, no row is looked at.
+pub fn of_widest_row(columns: &[ArrayRef], bytes: u64) -> u64 {
+    let Some(first) = columns.first().filter(|_| bytes > limits::ROW_BYTES) else { return 0 };
+    let widest = spread_bytes_by_row(columns, first.len()).into_iter().max().unwrap_or(0);
+    widest.saturating_sub(columns.iter().map(held_bytes).sum()).saturating_mul(2)
 }
 
 /// The sizes of the rows of one array, or of several side by side.

@@ -1,5 +1,6 @@
 //! Evaluation of typed expressions, with ClickHouse's default treatment of NULL and LowCardinality around each call.
 
+use super::copies::of_widest_row;
 use super::hoist::{drawn, hoisted};
 use super::metered::array_of;
 use super::{Expr, ExprKind, LambdaFn, meter, metered};
@@ -9,8 +10,8 @@ use crate::func::{Call, Column, EvalContext, Function, LowCardinality, Nulls};
 use arrow::array::{Array, ArrayRef, AsArray, DictionaryArray, UInt32Array};
 use arrow::buffer::NullBuffer;
 use arrow::datatypes::UInt32Type;
-use olly_types::batch::{spread_bytes, spread_bytes_by_row, value_bytes};
-use olly_types::{Code, Error, Result, Type, Value, limits};
+use olly_types::batch::{spread_bytes, value_bytes};
+use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
 /// An error of Arrow inside an evaluation: a fault of ours, not of the query, unless it carries the meter's.
@@ -228,20 +229,9 @@ pub fn eval_call(
         return Err(Error::new(Code::LogicalError, text));
     }
     if result.is_compound() {
-        room_for_copies(&array)?;
+        metered::ask(of_widest_row(std::slice::from_ref(&array), spread_bytes(&array, 0, rows)) as usize)?;
     }
     Ok(if constant { Column::Const(array) } else { Column::Array(array) })
-}
-
-/// The items of one array may all be views of one long text. Most who take an array copy it item by item, as a text, a key or a state,
-/// before they know what that takes; and where rows can be parted, one row cannot. So it is made only where its copies would fit.
-fn room_for_copies(arrays: &ArrayRef) -> Result<()> {
-    const COPIES: u64 = 2;
-    if spread_bytes(arrays, 0, arrays.len()) <= limits::ROW_BYTES {
-        return Ok(());
-    }
-    let widest = spread_bytes_by_row(std::slice::from_ref(arrays), arrays.len()).into_iter().max().unwrap_or(0);
-    metered::ask(widest.saturating_sub(held_bytes(arrays)).saturating_mul(COPIES) as usize)
 }
 
 /// The arguments for one row, where they are the same in all. A lambda does not run for no rows: it may fail.

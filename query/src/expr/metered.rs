@@ -1,7 +1,7 @@
 //! Arrays made of values or of other arrays' rows, as functions and aggregates make them: the meter is asked first.
 //!
 //! One value may stand in many places, and a NULL or a default takes the whole width of its type, so what is made can be any
-//! multiple of what it is made of. Invariant: this crate calls Arrow's `take`, `interleave` and `convert_columns` here alone (`clippy.toml`).
+//! multiple of what it is made of. Invariant: this crate calls Arrow's `take` and `interleave`, and makes its row format, here alone (`clippy.toml`).
 //! Operators run outside of the meter, and reserve by [`copies`] themselves.
 
 use super::copies::{self, Sizes};
@@ -133,13 +133,19 @@ pub fn take(values: &dyn Array, rows: &dyn Array) -> std::result::Result<ArrayRe
 }
 
 /// Columns in Arrow's row format, which has a copy of a text for each item that shows it; or the meter's error.
-#[allow(clippy::disallowed_methods)]
 pub fn rows(converter: &RowConverter, columns: &[ArrayRef]) -> std::result::Result<Rows, ArrowError> {
-    ask_for_arrow(|| columns.iter().map(|column| spread_bytes(column, 0, column.len())).sum::<u64>() as usize)?;
-    converter.convert_columns(columns)
+    let mut rows = converter.empty_rows(columns.first().map_or(0, |column| column.len()), 0);
+    append(converter, &mut rows, columns).map(|()| rows)
 }
 
-/// The same by their own types, in ascending order: bytes by which rows are equal.
+/// The same behind other rows.
+#[allow(clippy::disallowed_methods)]
+pub fn append(converter: &RowConverter, rows: &mut Rows, columns: &[ArrayRef]) -> std::result::Result<(), ArrowError> {
+    ask_for_arrow(|| columns.iter().map(|column| spread_bytes(column, 0, column.len())).sum::<u64>() as usize)?;
+    converter.append(rows, columns)
+}
+
+/// [`rows`] by their own types, in ascending order: bytes by which rows are equal.
 pub fn keys(columns: &[ArrayRef]) -> Result<Rows> {
     let fields = columns.iter().map(|column| SortField::new(column.data_type().clone())).collect();
     RowConverter::new(fields).and_then(|converter| rows(&converter, columns)).map_err(super::internal)

@@ -295,7 +295,7 @@ pub(super) fn keys(items: &ArrayRef) -> Result<arrow::row::Rows> {
     for from in (0..items.len()).step_by(KEYS_AT_ONCE) {
         meter::tick()?;
         let part = items.slice(from, KEYS_AT_ONCE.min(items.len() - from));
-        converter.append(&mut rows, &[part]).map_err(internal)?;
+        metered::append(&converter, &mut rows, &[part]).map_err(internal)?;
     }
     Ok(rows)
 }

@@ -113,15 +113,11 @@ fn reinterpreted_type(args: &[Arg]) -> Result<Type> {
     if known { Ok(to) } else { Err(illegal(&to, "reinterpret")) }
 }
 
-/// Of a value as a String: also of an array whose elements lie side by side in ClickHouse's memory.
+/// Of a value as a String, also of an array.
 fn text_type(args: &[Arg], name: &str) -> Result<Type> {
     let Type::Array(item) = &args[0].ty else { return bytes_of_type(args, name).map(|()| Type::String) };
-    match item.without_low_cardinality() {
-        Type::FixedString(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6 | Type::Time(_) | Type::Interval(_) => {}
-        t if t.is_number() || t.is_decimal() || t.is_wide() || t.is_temporal() || t.is_enum() => {}
-        _ => return Err(illegal(&args[0].ty, name)),
-    }
-    Ok(Type::String)
+    let item = item.without_low_cardinality();
+    if is_element(item) || item.is_enum() { Ok(Type::String) } else { Err(illegal(&args[0].ty, name)) }
 }
 
 /// See [`text_type`].
@@ -199,10 +195,13 @@ fn width_of(ty: &Type) -> Option<usize> {
     }
 }
 
-/// Whether a text can be cut into elements of the type.
+/// Whether the elements of an array of the type lie side by side in ClickHouse's memory, and any bytes are one.
 fn is_element(ty: &Type) -> bool {
-    let is_number = ty.is_number() || ty.is_decimal() || ty.is_wide() || ty.is_temporal();
-    is_number || matches!(ty, Type::FixedString(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6)
+    matches!(ty, Type::FixedString(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6 | Type::Time(_) | Type::Interval(_))
+        || ty.is_number()
+        || ty.is_decimal()
+        || ty.is_wide()
+        || ty.is_temporal()
 }
 
 fn reinterpret(call: &Call<'_>) -> Result<ArrayRef> {

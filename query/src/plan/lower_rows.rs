@@ -11,7 +11,7 @@ use crate::exec::extremes::Seen;
 use crate::exec::fence::Fence;
 use crate::exec::fill::Fill;
 use crate::exec::fill_row::FillColumn;
-use crate::exec::fold::FoldRows;
+use crate::exec::fold::{FoldRows, Stay};
 use crate::exec::group_order::GroupOrder;
 use crate::exec::limit::Limit;
 use crate::exec::limit_by::LimitBy;
@@ -277,13 +277,13 @@ impl Lower<'_> {
         let constant = crate::bind::constant(fold).into_iter().map(column_name).collect();
         let mut places: Vec<DfExpr> = sorts.iter().map(|s| s.expr.clone()).collect();
         let keys = fold.keys.len() + usize::from(fold.runs_of.is_some());
-        if !fold.in_any_order {
+        if fold.stay != Stay::LastInAnyOrder {
             rows = rows.sort(sorts, None)?;
             places.truncate(fold.keys.len());
             let more = [fold.runs_of, fold.sign, fold.pairs_of].into_iter().flatten();
             places.extend(more.map(|id| df_column(&column_name(id))));
         }
-        let operator = FoldRows { stay: fold.stay, keys, constant, in_any_order: fold.in_any_order };
+        let operator = FoldRows { stay: fold.stay, keys, constant };
         let node = Rows::new(Arc::new(operator), vec![(rows, places)]).map_err(df)?;
         let plan = LogicalPlan::Extension(Extension { node: Arc::new(node) });
         plan.project(own)

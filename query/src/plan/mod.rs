@@ -274,8 +274,6 @@ pub struct Fold {
     /// A row and the one that cancels it go only where both have the same value here, a String.
     pub pairs_of: Option<ColId>,
     pub stay: Stay,
-    /// Nobody sees the order of the rows that stay, which are the last of their keys.
-    pub in_any_order: bool,
 }
 
 /// How wide rows are.

@@ -1,4 +1,4 @@
--- FINAL below groups and sorts does not sort the rows that are alone with their key. The setting gives small tables the plans of large ones.
+-- FINAL below groups and ORDER BY … LIMIT finds the latest row of each key without a sort. The setting gives small tables the plans of large ones.
 SET merge_tree_min_rows_for_concurrent_read = 0, max_threads = 2, optimize_on_insert = 0;
 CREATE TABLE v (k LowCardinality(String), n Int32, version UInt8, gone UInt8, s String, m Map(String, UInt8)) ENGINE = ReplacingMergeTree(version, gone) ORDER BY (k, n)
     SETTINGS max_bytes_to_merge_at_max_space_in_pool = 1;
@@ -13,10 +13,7 @@ SELECT count(), sum(cityHash64(*)) FROM v FINAL SETTINGS max_bytes_before_extern
 SELECT count(), sum(cityHash64(*)) FROM v FINAL SETTINGS max_bytes_before_external_sort = 3000000, max_bytes_ratio_before_external_sort = 0, max_block_size = 1000;
 -- A sort is given the table's key behind its own, and shows no more columns for that.
 SELECT s, m FROM v FINAL WHERE version > 1 ORDER BY s DESC LIMIT 3 OFFSET 5;
-SELECT -n AS n, s FROM (SELECT n, s FROM v FINAL WHERE k = '0') WHERE n % 200 = 0 ORDER BY s;
-SELECT s FROM v FINAL ORDER BY s LIMIT -2;
-SELECT count() FROM (SELECT version FROM v FINAL ORDER BY version LIMIT 1 WITH TIES);
-SELECT n FROM v FINAL WHERE k = '0' AND n BETWEEN 0 AND 9 ORDER BY n WITH FILL;
+SELECT -n AS n, s FROM (SELECT n, s FROM v FINAL WHERE k = '0') WHERE n % 20 = 0 ORDER BY s LIMIT 4;
 SELECT * FROM ((SELECT s FROM v FINAL ORDER BY s LIMIT 2) UNION ALL (SELECT s FROM v FINAL ORDER BY s DESC LIMIT 2)) ORDER BY s;
 -- Who sees the order gets that of the key.
 SET enable_vertical_final = 0;

@@ -19,6 +19,7 @@ SELECT arrayProduct([i, 3]), arrayProduct([i, i]), arrayProduct([u, u, 5]), arra
 CREATE TABLE tiny (x UInt8) ENGINE = TinyLog;
 CREATE TABLE file (x UInt8) ENGINE = File(CSV);
 CREATE TABLE over_tiny (x UInt8) ENGINE = Merge(currentDatabase(), '^tiny');
+SELECT name, total_rows FROM system.tables WHERE database = currentDatabase() AND name LIKE '%tiny' ORDER BY name;
 INSERT INTO tiny VALUES (1);
 INSERT INTO file VALUES (1);
 SELECT name, total_rows, total_bytes > 0 FROM system.tables WHERE database = currentDatabase() AND name != 'w' ORDER BY name;

@@ -6,6 +6,7 @@ SELECT reinterpret(s, 'Array(UInt128)'), reinterpret(s, 'Array(Int256)'), reinte
     reinterpret(s, 'Array(UUID)'), reinterpret(s, 'Array(FixedString(8))'), reinterpret(s, 'Array(Date)') FROM numbers(3);
 SELECT reinterpretAsUInt128(s), reinterpretAsUUID(s), reinterpretAsInt16(s), hex(reinterpretAsFixedString(reinterpretAsInt128(s))), reinterpretAsString(toLowCardinality(s))
     FROM (SELECT arrayJoin([NULL, '', 'a', unhex('ff0102030405060708090a0b0c0d0eff10')]) AS s);
+SELECT reinterpret('a\0\0\0', 'Array(Time)'), reinterpret('ab\0\0\0\0\0\0', 'Array(Time64(3))'), reinterpret('a\0\0\0\0\0\0\0', 'Array(IntervalDay)');
 SELECT reinterpret('abc', 'Array(UInt128)');
 
 -- Zeros at the end of the longer part do not count, unless the other one has no bytes.

@@ -57,7 +57,7 @@ pub fn feeding(
     given(inner, Rows::Fed(Box::new(feed)))
 }
 
-/// The function gets those of its arguments that are wide integers in the types in which it has `seen` them: as Float64, or their lowest 64 bits.
+/// The function gets those of its arguments that are wide integers as it has `seen` them, where that is a Float64, or a UInt64 of their lowest bits.
 pub fn narrowing(inner: Box<dyn States>, types: &[Type], seen: &[Type]) -> Box<dyn States> {
     let change = |(ty, seen): (&Type, &Type)| {
         (ty.unnamed().is_wide_integer() && !seen.is_wide_integer()).then(|| (ty.unnamed().clone(), seen.is_float()))

@@ -139,20 +139,20 @@ impl Key {
 pub(super) struct Compared(Vec<Key>);
 
 impl Compared {
-    /// The order of two rows, by the keys from the `first` on.
+    /// The order of two rows by these of the keys, as far as there are any.
     #[inline]
-    fn compare(&self, first: usize, row: usize, other: &Compared, other_row: usize) -> Ordering {
-        let pairs = self.0.iter().zip(&other.0).skip(first);
+    pub(super) fn compare(&self, keys: Range<usize>, row: usize, other: &Compared, other_row: usize) -> Ordering {
+        let pairs = self.0.iter().zip(&other.0).take(keys.end).skip(keys.start);
         pairs
             .map(|(own, other)| own.compare(row, other, other_row))
             .find(|order| order.is_ne())
             .unwrap_or(Ordering::Equal)
     }
 
-    /// Of each of its `rows`.
-    pub(super) fn hashes(&self, rows: usize, hasher: &impl BuildHasher) -> Vec<u64> {
+    /// Of each of its `rows`, by so many first keys.
+    pub(super) fn hashes(&self, keys: usize, rows: usize, hasher: &impl BuildHasher) -> Vec<u64> {
         let mut hashes = vec![0; rows];
-        for key in &self.0 {
+        for key in self.0.iter().take(keys) {
             match key {
                 Key::Numbers(words) => {
                     hashes.iter_mut().zip(words).for_each(|(h, word)| *h = hasher.hash_one((*h, word)))
@@ -164,7 +164,7 @@ impl Compared {
     }
 
     /// What it takes beside the batch, which has so many rows.
-    fn bytes(&self, rows: usize) -> u64 {
+    pub(super) fn bytes(&self, rows: usize) -> u64 {
         PER_KEY * (self.0.len() * rows) as u64 + self.encoded().map(|encoded| encoded.size() as u64).sum::<u64>()
     }
 
@@ -185,7 +185,7 @@ pub(super) struct Keyed {
 
 impl Keyed {
     pub(super) fn compare(&self, row: usize, other: &Keyed, other_row: usize) -> Ordering {
-        self.keys.compare(0, row, &other.keys, other_row)
+        self.keys.compare(0..usize::MAX, row, &other.keys, other_row)
     }
 }
 
@@ -260,7 +260,7 @@ fn sort_by_word(batches: &[&Keyed], entries: &mut [Entry], ties: &Ties, open: &m
             continue;
         }
         if equal.len() <= FEW {
-            equal.sort_by(|a, b| batch(a).keys.compare(key, row(a), &batch(b).keys, row(b)));
+            equal.sort_by(|a, b| batch(a).keys.compare(key..usize::MAX, row(a), &batch(b).keys, row(b)));
         } else {
             open.push(Ties { entries: end - equal.len()..end, key, depth });
         }

@@ -2,19 +2,19 @@
 //!
 //! Those count the rows of a batch, and a sort brings wide rows together (`docs/decisions/memory.md`). Here `keys.rs` puts some rows in
 //! order, `batches.rs` makes batches of them, `external.rs` sorts a partition run by run and spills these, and `merge.rs` merges runs and
-//! partitions. `alone.rs` spares most rows of FINAL their sort.
+//! partitions. `latest.rs` spares FINAL its sort.
 //!
 //! Invariant: a batch that is made here has one row, or no more than [`Sort::batch_bytes`]. Equal rows keep their order, and those of an
 //! earlier partition stand first.
 
-mod alone;
 mod batches;
 mod external;
 mod keys;
+mod latest;
 mod merge;
 
-pub(super) use alone::{Parted, may_keep, parted};
 pub(super) use keys::words;
+pub(super) use latest::{Latest, latest, may_keep};
 
 use super::QueryEnv;
 use super::batch_size::sliced;
