@@ -26,6 +26,8 @@ NUMBERS = " OR ".join(f"u = {77 * i}" for i in range(40))
 TEAMS = """CREATE DICTIONARY {f}_teams (name String, team String) PRIMARY KEY name LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0)
     SOURCE(CLICKHOUSE(QUERY 'SELECT concat(''service-'', toString(number)) AS name, toString(number % 7) AS team FROM numbers(30)'))"""
 LATEST = "CREATE TABLE {f}_latest ENGINE = ReplacingMergeTree(id) ORDER BY (k, t64) AS SELECT * FROM {f}"
+TWICE = ("CREATE TABLE {f}_twice ENGINE = ReplacingMergeTree ORDER BY (k, id) SETTINGS max_bytes_to_merge_at_max_space_in_pool = 1 AS SELECT id, k, s FROM {f} WHERE id % 2 = 0",
+         "INSERT INTO {f}_twice SELECT id, k, lower(s) FROM {f} WHERE id % 2 = 0")
 SHAPES = {
     "join by alternatives": "SELECT count() FROM {f} a JOIN {f} b ON a.id = b.id * 2 OR a.id * 3 = b.id",
     "comma join": "SELECT sum(b.u) FROM {f} a, {f} b WHERE a.id = b.id",
@@ -125,6 +127,8 @@ SHAPES = {
     "the ten least": "SELECT k, groupArraySorted(10)(u) FROM {f} GROUP BY k ORDER BY k",
     "quantiles by bins": "SELECT k, quantileBFloat16(0.9)(u), round(quantileDD(0.01, 0.9)(u)) FROM {f} GROUP BY k ORDER BY k",
     "FINAL where no key is twice": "SELECT k, max(s) FROM {f}_latest FINAL GROUP BY k ORDER BY k",
+    "a page of FINAL": "SELECT id, k, s FROM {f}_latest FINAL ORDER BY u DESC, id LIMIT 50 OFFSET 100",
+    "FINAL where each key is twice": "SELECT k, max(s) FROM {f}_twice FINAL GROUP BY k ORDER BY k",
     "addresses from texts": "WITH IPv4NumToString(intHash32(id) % 4000000000) AS ip SELECT sum(IPv4StringToNum(ip)), max(hex(IPv6StringToNum(ip))) FROM {f}",
     "OR of numbers": f"SELECT count() FROM {{f}} WHERE {NUMBERS}",
 }
@@ -140,7 +144,7 @@ def main():
         client = server.client(database="default")
         try:
             load(server, client, peer, options.rows)
-            for made in (TEAMS, LATEST):
+            for made in (TEAMS, LATEST, *TWICE):
                 client.raw(made.format(f="f"))
                 peer.query(made.format(f="d.f"))
             peer.query("OPTIMIZE TABLE d.f_latest FINAL")

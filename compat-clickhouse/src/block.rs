@@ -33,6 +33,9 @@ pub fn parted(block: Block) -> (Block, Option<Block>) {
     let rows = (PIECE.saturating_mul(block.rows as u64) / bytes.max(1)).max(1);
     // A rest that is not much more goes with them.
     let rows = if rows.saturating_mul(2) >= block.rows as u64 { block.rows } else { rows as usize };
+    // Many formats write the names of the columns in each row.
+    let names: usize = block.columns.iter().map(|(name, ..)| name.len()).sum();
+    let rows = rows.min((LARGEST_PIECE as usize / names.max(1)).max(1));
     let spread = |from, to| block.columns.iter().map(|(_, _, a)| spread_bytes(a.as_ref(), from, to)).sum::<u64>();
     // Without dictionaries both measures are one, and each takes a look at all texts.
     let fits = bytes <= LARGEST_PIECE && !block.columns.iter().any(|(_, _, a)| has_dictionary(a.data_type()));

@@ -200,15 +200,20 @@ impl Gate {
         Ok(())
     }
 
-    /// Whether a write would be taken now.
-    pub(crate) fn admission(&self) -> Result<()> {
+    /// Whether a write would be taken that can wait some moments. One that would not is counted.
+    pub(crate) fn patient_admission(&self) -> Result<()> {
         self.serves_writes().inspect_err(|e| {
             match e.code {
                 Code::NotEnoughSpace => self.refused.full_disk.fetch_add(1, Ordering::Relaxed),
                 Code::TooManyParts => self.refused.debt.fetch_add(1, Ordering::Relaxed),
                 _ => 0,
             };
-        })?;
+        })
+    }
+
+    /// Whether a write would be taken now.
+    pub(crate) fn admission(&self) -> Result<()> {
+        self.patient_admission()?;
         if let Some(memtables) = &self.memtables
             && self.memtables_full()
         {

@@ -103,7 +103,7 @@ pub(crate) fn waits_for_room() -> Error {
 /// The same where it is memory that its job lacks.
 pub(crate) fn waits_for_memory() -> Error {
     let text = "A mutation or partition statement of the table waits for memory to write its parts, and will be done when there is some. \
-                End large queries, or give the server more with --memory";
+                End large queries, drop large dictionaries or temporary tables, or give the server more with --memory";
     Error::retry(Code::MemoryLimitExceeded, text)
 }
 

@@ -293,6 +293,10 @@ impl Proposer for Ports {
     fn admission(&self) -> Result<()> {
         self.engine.gate.admission()
     }
+
+    fn patient_admission(&self) -> Result<()> {
+        self.engine.gate.patient_admission()
+    }
 }
 
 impl SnapshotSource for Ports {

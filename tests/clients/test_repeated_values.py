@@ -121,3 +121,27 @@ def test_wide_rows_are_joined(small, streamed, kept, on, pairs):
 def test_wide_rows_pass_an_outer_join_with_no_rows(small):
     join = f"(SELECT number, {TEXT} FROM numbers(4000) WHERE number < 1e9) a LEFT JOIN (SELECT number FROM numbers(4000) WHERE number > 1e9) b USING number"
     assert small.query(f"SELECT countIf(length(s) > 200000) FROM {join}") == "4000\n"
+
+
+@pytest.mark.parametrize("sql, code", [
+    ("SELECT 'a' LIKE repeat('%_%_%_%_%_%_%_%_%_%_', 1000000)", 427),
+    (r"SELECT match('a', repeat('(?i)\\pL', 40000))", 427),
+    (r"SELECT match('a', repeat('(?i)[a-\\x{ffff}]', 15000))", 427),
+    ("SELECT match('a', concat('[', repeat('[:a', 100000), ']'))", 427),
+    (r"SELECT replaceRegexpAll(repeat('a', 100000), '.+', repeat('\\0', 30000))", 241),
+    ("SELECT readWKTLineString(concat('LINESTRING(', repeat('1 1,1 1,1 1,1 1,1 1,', 1000000), '1 1)'))", 241),
+    ("SELECT repeat('a', if(number = 0, 900000, 1)) FROM numbers(1000) SETTINGS output_format_pretty_max_column_pad_width = 1000000,"
+     " output_format_pretty_max_value_width = 1000000 FORMAT PrettyCompact", 396),
+], ids=lambda value: str(value)[7:40])
+def test_what_a_short_query_would_make_gigabytes_of_is_refused_first(small, sql, code):
+    with pytest.raises(QueryError, match=f"Code: {code}"):
+        small.query(sql)
+
+
+def test_braces_that_open_no_repetition_are_read_in_one_go(small):
+    assert small.query("SELECT match('a', repeat('{', 150000))") == "0\n"
+
+
+def test_a_long_name_in_every_row(small):
+    name = "a" * 100_000
+    assert first_bytes(small, f"SELECT number AS {name} FROM numbers(10000) FORMAT JSONEachRow").startswith(f'{{"{name}":0}}\n'.encode())

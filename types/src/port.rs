@@ -248,6 +248,11 @@ pub trait Proposer: Send + Sync {
 
     /// Whether a write would be refused now (full disk, overload, merge debt), and why. Called before a body is read.
     fn admission(&self) -> Result<()>;
+
+    /// The same for a write of [`Patience::Until`], which waits for what passes by itself.
+    fn patient_admission(&self) -> Result<()> {
+        self.admission()
+    }
 }
 
 /// What a scan reads of a column.

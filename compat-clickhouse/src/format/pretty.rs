@@ -7,8 +7,11 @@ use super::write::{Summary, Writer, printers};
 use crate::block::{Block, slice};
 use olly_query::func::other::readable_quantity;
 use olly_types::text::{Printer, Style, text_width};
-use olly_types::{Result, Type};
+use olly_types::{Code, Error, Result, Type};
 use std::collections::VecDeque;
+
+/// Characters that a table's lines may have together, as far as they are padded: it is drawn at once, and one wide value widens them all.
+const MOST_PLACES: usize = 32 << 20;
 
 /// The frame around a table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -133,6 +136,11 @@ impl Pretty {
         // Only a table can show that rows are left out between others.
         if *self.upright.get_or_insert_with(|| cut.is_none() && o.vertical.fits(all as usize, &widths, several_lines)) {
             return self.vertical.rows(block, out);
+        }
+        let lines: usize = cells.iter().filter_map(|row| row.iter().map(|cell| cell.lines.len()).max()).sum();
+        if lines.saturating_mul(widths.iter().map(|w| w + 3).sum()) > MOST_PLACES {
+            let text = "The table is too large to be drawn: lower output_format_pretty_max_rows or output_format_pretty_max_column_pad_width";
+            return Err(Error::new(Code::TooManyRowsOrBytes, text));
         }
         let numeric: Vec<bool> = block.columns.iter().map(|(_, t, _)| right_aligned(t) && !is_time(t)).collect();
         let mut pen = Pen { out, widths: &widths, numeric: &numeric, margin, look: self.look, options: o };

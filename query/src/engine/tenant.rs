@@ -421,4 +421,8 @@ impl Proposer for TenantView {
     fn admission(&self) -> Result<()> {
         self.proposer.admission()
     }
+
+    fn patient_admission(&self) -> Result<()> {
+        self.proposer.patient_admission()
+    }
 }

@@ -4,7 +4,7 @@ use super::geo_shapes::{Point, SHAPES, Shapes, kind, want};
 use super::num::*;
 use super::text::{Texts, build, want_string};
 use super::{Call, Function};
-use crate::expr::metered::array_of;
+use crate::expr::metered::{self, array_of};
 use arrow::array::ArrayRef;
 use olly_types::ty::Geo;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -321,6 +321,10 @@ fn wkt_shape(geo: Geo) -> (&'static str, usize) {
     }
 }
 
+fn is_sign(byte: &u8) -> bool {
+    matches!(byte, b'(' | b')' | b',')
+}
+
 /// Words and signs of a Well-known text.
 struct Words<'a> {
     all: Vec<&'a [u8]>,
@@ -329,14 +333,13 @@ struct Words<'a> {
 
 impl<'a> Words<'a> {
     fn of(text: &'a [u8]) -> Words<'a> {
-        let sign = |b: &u8| matches!(b, b'(' | b')' | b',');
         let (mut all, mut at) = (Vec::new(), 0);
         while at < text.len() {
             let rest = &text[at..];
-            let n = if sign(&rest[0]) {
+            let n = if is_sign(&rest[0]) {
                 1
             } else {
-                rest.iter().position(|b| sign(b) || b.is_ascii_whitespace()).unwrap_or(rest.len())
+                rest.iter().position(|b| is_sign(b) || b.is_ascii_whitespace()).unwrap_or(rest.len())
             };
             if n > 0 {
                 all.push(&rest[..n]);
@@ -400,6 +403,9 @@ fn read_wkt(text: &[u8], geo: Geo) -> Result<Value> {
     let shown = || String::from_utf8_lossy(text).into_owned();
     let bad = |why: &str| Error::new(Code::CannotParseText, format!("Cannot parse WKT string: {why} in '{}'", shown()));
     let (name, depth) = wkt_shape(geo);
+    // As a word, and as a part of a value.
+    const WORD_BYTES: usize = 128;
+    metered::ask(WORD_BYTES * text.iter().filter(|b| is_sign(b) || b.is_ascii_whitespace()).count())?;
     let mut words = Words::of(text);
     if !words.take(name.as_bytes()) {
         return Err(bad(&format!("Should start with '{name}'")));

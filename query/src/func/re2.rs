@@ -24,6 +24,7 @@ pub fn without_groups(pattern: &str) -> Result<String, String> {
 
 /// `opening`: that of a plain group.
 fn rewritten(pattern: &str, opening: &str) -> Result<String, String> {
+    can_be_read(pattern)?;
     let mut out = String::with_capacity(pattern.len() + 16);
     let mut chars = pattern.chars().peekable();
     // Whether a repetition has just ended: another one directly after it is an error.
@@ -63,7 +64,22 @@ fn rewritten(pattern: &str, opening: &str) -> Result<String, String> {
             c => out.push(c),
         }
     }
-    Ok(out)
+    can_be_read(&out).map(|()| out)
+}
+
+/// Most bytes that the library may take to read a pattern. Its own limit holds only for what it compiles of that, and it cannot be stopped.
+const READ: usize = 128 << 20;
+
+/// By what `regex` 1.13 took at most, in any case: for a byte, and for a category, a range up to a letter beyond ASCII and a negated set.
+fn can_be_read(pattern: &str) -> Result<(), String> {
+    let more = |pair: &[u8]| match pair {
+        [b'\\', b'p' | b'P'] => 44 << 10,
+        [b'-', 0x80..=0xff] => 32 << 10,
+        b"[^" => 9 << 10,
+        _ => 0,
+    };
+    let bytes = 400 * pattern.len() + pattern.as_bytes().windows(2).map(more).sum::<usize>();
+    if bytes > READ { Err("pattern too large - compile failed".into()) } else { Ok(()) }
 }
 
 /// Most bytes of a compiled pattern.
@@ -89,13 +105,13 @@ fn lazy(chars: &mut Peekable<Chars<'_>>, out: &mut String) {
 
 /// `n}`, `n,}` or `n,m}` after an opening brace.
 fn repetition(chars: &Peekable<Chars<'_>>) -> Option<String> {
-    let text: String = chars.clone().take_while(|c| *c != '}').collect();
+    let text: String = chars.clone().take_while(|c| c.is_ascii_digit() || *c == ',').collect();
     let number = |s: &str| s == "0" || s.starts_with(|c: char| c != '0') && s.bytes().all(|b| b.is_ascii_digit());
     let fine = match text.split_once(',') {
         None => number(&text),
         Some((low, high)) => number(low) && (high.is_empty() || number(high)),
     };
-    let closed = chars.clone().any(|c| c == '}');
+    let closed = chars.clone().nth(text.len()) == Some('}');
     (fine && closed).then(|| format!("{text}}}"))
 }
 
@@ -257,6 +273,8 @@ fn letter(c: char, out: &mut String) {
 
 /// A set in brackets, after the opening one.
 fn class(chars: &mut Peekable<Chars<'_>>, out: &mut String) -> Result<(), String> {
+    /// How far the end of a name is looked for: each `[:` looks anew.
+    const FARTHEST: usize = 256;
     out.push('[');
     if chars.next_if_eq(&'^').is_some() {
         out.push('^');
@@ -270,8 +288,10 @@ fn class(chars: &mut Peekable<Chars<'_>>, out: &mut String) -> Result<(), String
                 return Ok(());
             }
             '[' if chars.peek() == Some(&':') => {
-                let name: String = chars.clone().take_while(|c| *c != ']').collect();
-                if name.len() < 2 || !name.ends_with(':') {
+                let name: String = chars.clone().take_while(|c| *c != ']').take(FARTHEST).collect();
+                if name.len() >= FARTHEST {
+                    return Err("[: in a long set: write \\[ for the bracket".into());
+                } else if name.len() < 2 || !name.ends_with(':') {
                     item('[', chars, out)?;
                 } else {
                     let _ = write!(out, "[{name}]");

@@ -142,6 +142,7 @@ pub(super) fn replace_regexp(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
                             return Err(Error::new(Code::BadArguments, text));
                         }
                         out.extend_from_slice(groups.get(group).map_or(b"", |m| m.as_bytes()));
+                        ask(out, &mut asked)?;
                     }
                     // Another character stands for itself.
                     (b'\\', Some(other)) => {

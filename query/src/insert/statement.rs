@@ -236,7 +236,7 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
     let columns = target_columns(if listed { &named } else { &to.named }, &insert.columns)?;
     // A session's table is in memory, where a full disk and merges are no hindrance.
     if !to.temporary {
-        env.shared.proposer.admission()?;
+        env.shared.proposer.patient_admission()?;
     }
     if let Some(through) = &insert.through {
         return super::input::pending(env, insert, through);

@@ -293,7 +293,9 @@ impl Shard {
             batches: rows,
             granule_rows: self.options.granule_rows_of(schema, rows.iter().map(|b| b.batch.rows as u64).sum()),
         };
-        let _held = reserve(&self.options.budget, spec.working_bytes())?;
+        // The statement that waits for these rows may itself hold the memory that is missing.
+        let bytes = spec.working_bytes();
+        let _held = reserve(&self.options.budget, bytes).or_else(|_| self.options.flushes.reserve(bytes))?;
         built.extend(flush(&*self.env.disk, &self.parts_dir, &spec)?);
         Ok(())
     }

@@ -29,7 +29,7 @@ pub struct LogPosition {
 }
 
 /// Working memory of flushes, set aside from the budget once: a flush gives memory back, so it must never wait for others
-/// to do so first.
+/// to do so first. The new rows of a rewrite are written with it too, where there is no other.
 #[derive(Clone)]
 pub struct FlushMemory {
     /// What is set aside, shared out between the flushes that run.
