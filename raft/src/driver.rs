@@ -12,7 +12,7 @@ use std::time::Duration;
 use olly_storage::shard::Lane;
 use olly_types::command::Command;
 use olly_types::port::Merges;
-use olly_types::{Class, Result, UnixNanos, limits};
+use olly_types::{Class, Code, Result, UnixNanos, limits};
 use openraft::async_runtime::watch::WatchReceiver as _;
 use tokio::sync::Notify;
 
@@ -170,7 +170,7 @@ impl Engine {
                 if !self.wakes.waits(lane).swap(true, Ordering::Relaxed) {
                     tracing::warn!(group = %group.id, error = %e, "a job waits");
                 }
-                if lane == Lane::Flush {
+                if lane == Lane::Flush && e.code != Code::MemoryLimitExceeded {
                     self.gate.look_at_disk(true)?;
                 }
                 Ok(false)

@@ -127,7 +127,6 @@ def test_wide_rows_pass_an_outer_join_with_no_rows(small):
     ("SELECT 'a' LIKE repeat('%_%_%_%_%_%_%_%_%_%_', 1000000)", 427),
     (r"SELECT match('a', repeat('(?i)\\pL', 40000))", 427),
     (r"SELECT match('a', repeat('(?i)[a-\\x{ffff}]', 15000))", 427),
-    ("SELECT match('a', concat('[', repeat('[:a', 100000), ']'))", 427),
     (r"SELECT replaceRegexpAll(repeat('a', 100000), '.+', repeat('\\0', 30000))", 241),
     ("SELECT readWKTLineString(concat('LINESTRING(', repeat('1 1,1 1,1 1,1 1,1 1,', 1000000), '1 1)'))", 241),
     ("SELECT repeat('a', if(number = 0, 900000, 1)) FROM numbers(1000) SETTINGS output_format_pretty_max_column_pad_width = 1000000,"
@@ -138,8 +137,9 @@ def test_what_a_short_query_would_make_gigabytes_of_is_refused_first(small, sql,
         small.query(sql)
 
 
-def test_braces_that_open_no_repetition_are_read_in_one_go(small):
-    assert small.query("SELECT match('a', repeat('{', 150000))") == "0\n"
+@pytest.mark.parametrize("pattern", ["repeat('{', 150000)", "concat('[', repeat('[:b', 20000), ']')", "repeat('из-за|', 5000) || 'b'"])
+def test_long_patterns_that_are_read(small, pattern):
+    assert small.query(f"SELECT match('a', {pattern})") == "0\n"
 
 
 def test_a_long_name_in_every_row(small):

@@ -11,7 +11,7 @@ use olly_types::{Code, Error, Result, Type};
 use std::collections::VecDeque;
 
 /// Characters that a table's lines may have together, as far as they are padded: it is drawn at once, and one wide value widens them all.
-const MOST_PLACES: usize = 32 << 20;
+const MOST_PLACES: usize = 128 << 20;
 
 /// The frame around a table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

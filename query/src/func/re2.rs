@@ -24,16 +24,22 @@ pub fn without_groups(pattern: &str) -> Result<String, String> {
 
 /// `opening`: that of a plain group.
 fn rewritten(pattern: &str, opening: &str) -> Result<String, String> {
-    can_be_read(pattern)?;
+    can_be_read(pattern, 0)?;
     let mut out = String::with_capacity(pattern.len() + 16);
     let mut chars = pattern.chars().peekable();
     // Whether a repetition has just ended: another one directly after it is an error.
     let mut repeated = false;
+    let mut wide_ranges = 0;
     while let Some(c) = chars.next() {
         let again = std::mem::take(&mut repeated);
         match c {
             '\\' => escape(&mut chars, &mut out)?,
-            '[' => class(&mut chars, &mut out)?,
+            '[' => {
+                let from = out.len();
+                class(&mut chars, &mut out)?;
+                wide_ranges +=
+                    out.as_bytes()[from..].windows(2).filter(|pair| matches!(pair, [b'-', 0x80..=0xff])).count();
+            }
             '(' if chars.next_if_eq(&'?').is_some() => group(&mut chars, &mut out)?,
             '(' => out.push_str(opening),
             '*' | '+' | '?' => {
@@ -64,21 +70,20 @@ fn rewritten(pattern: &str, opening: &str) -> Result<String, String> {
             c => out.push(c),
         }
     }
-    can_be_read(&out).map(|()| out)
+    can_be_read(&out, wide_ranges).map(|()| out)
 }
 
-/// Most bytes that the library may take to read a pattern. Its own limit holds only for what it compiles of that, and it cannot be stopped.
+/// Most bytes, about, that the library may take to read a pattern. Its own limit holds only for what it compiles of that, and it cannot be stopped.
 const READ: usize = 128 << 20;
 
-/// By what `regex` 1.13 took at most, in any case: for a byte, and for a category, a range up to a letter beyond ASCII and a negated set.
-fn can_be_read(pattern: &str) -> Result<(), String> {
+/// By what `regex` 1.13 took, with letters in any case: for a byte, and for a category, a negated set and a range that ends beyond ASCII.
+fn can_be_read(pattern: &str, wide_ranges: usize) -> Result<(), String> {
     let more = |pair: &[u8]| match pair {
         [b'\\', b'p' | b'P'] => 44 << 10,
-        [b'-', 0x80..=0xff] => 32 << 10,
         b"[^" => 9 << 10,
         _ => 0,
     };
-    let bytes = 400 * pattern.len() + pattern.as_bytes().windows(2).map(more).sum::<usize>();
+    let bytes = 400 * pattern.len() + pattern.as_bytes().windows(2).map(more).sum::<usize>() + (32 << 10) * wide_ranges;
     if bytes > READ { Err("pattern too large - compile failed".into()) } else { Ok(()) }
 }
 
@@ -273,7 +278,7 @@ fn letter(c: char, out: &mut String) {
 
 /// A set in brackets, after the opening one.
 fn class(chars: &mut Peekable<Chars<'_>>, out: &mut String) -> Result<(), String> {
-    /// How far the end of a name is looked for: each `[:` looks anew.
+    /// How far the end of a name is looked for, since each `[:` looks anew. Before more it is two letters.
     const FARTHEST: usize = 256;
     out.push('[');
     if chars.next_if_eq(&'^').is_some() {
@@ -289,9 +294,7 @@ fn class(chars: &mut Peekable<Chars<'_>>, out: &mut String) -> Result<(), String
             }
             '[' if chars.peek() == Some(&':') => {
                 let name: String = chars.clone().take_while(|c| *c != ']').take(FARTHEST).collect();
-                if name.len() >= FARTHEST {
-                    return Err("[: in a long set: write \\[ for the bracket".into());
-                } else if name.len() < 2 || !name.ends_with(':') {
+                if !(2..FARTHEST).contains(&name.len()) || !name.ends_with(':') {
                     item('[', chars, out)?;
                 } else {
                     let _ = write!(out, "[{name}]");

@@ -265,7 +265,7 @@ fn built(pattern: &str, read: Result<String, String>, bytes: bool, any_case: boo
     let bad = |e: &dyn std::fmt::Display| {
         Error::new(
             Code::CannotParseRegexp,
-            format!("OptimizedRegularExpression: cannot compile re2: {pattern}, error: {e}"),
+            format!("OptimizedRegularExpression: cannot compile re2: {pattern:.1000}, error: {e}"),
         )
     };
     let mut read = read.map_err(|e| bad(&e))?;

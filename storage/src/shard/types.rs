@@ -28,8 +28,8 @@ pub struct LogPosition {
     pub leader: u64,
 }
 
-/// Working memory of flushes, set aside from the budget once: a flush gives memory back, so it must never wait for others
-/// to do so first. The new rows of a rewrite are written with it too, where there is no other.
+/// Working memory of flushes, set aside from the budget once: a flush gives memory back, so it must never wait for queries
+/// to do so first. It may wait for the new rows of a rewrite, which are written with this where there is no other.
 #[derive(Clone)]
 pub struct FlushMemory {
     /// What is set aside, shared out between the flushes that run.
