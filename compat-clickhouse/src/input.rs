@@ -216,20 +216,6 @@ pub async fn read_utf8(input: &mut dyn Input, most: u64) -> Result<String> {
         .map_err(|_| Error::new(Code::IncorrectData, "a name or text of the protocol is not UTF-8"))
 }
 
-/// A query parameter's text, which is read by TabSeparated's rules: bytes that are no UTF-8 stand there as escapes.
-pub fn parameter_text(bytes: Vec<u8>) -> String {
-    let bytes = match String::from_utf8(bytes) {
-        Ok(text) => return text,
-        Err(e) => e.into_bytes(),
-    };
-    let mut out = String::with_capacity(bytes.len());
-    for chunk in bytes.utf8_chunks() {
-        out.push_str(chunk.valid());
-        out.extend(chunk.invalid().iter().map(|b| format!("\\x{b:02X}")));
-    }
-    out
-}
-
 /// A slice that is all there.
 pub struct Slice<'a>(pub &'a [u8]);
 
@@ -335,12 +321,6 @@ impl<R: AsyncRead + Unpin + Send> Input for Reader<R> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn bytes_of_parameters_are_escaped() {
-        assert_eq!(parameter_text("it's ✓\\n".into()), "it's ✓\\n");
-        assert_eq!(parameter_text(b"a\xff\xfe\x00b".to_vec()), "a\\xFF\\xFE\0b");
-    }
 
     #[tokio::test]
     async fn a_reader_waits_as_long_as_it_is_told() {

@@ -6,6 +6,7 @@ use crate::func::num::{Vals, array, vals};
 use crate::func::{Call, EvalContext};
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::Int64Type;
+use olly_types::text::days_in_month;
 use olly_types::text::{Zone, civil_from_days, days_from_civil};
 use olly_types::ty::{FIRST_DAY, IntervalUnit, LAST_DAY, LAST_DAY_OF_TABLE, SERVER_ZONE};
 use olly_types::{Result, Type};
@@ -241,14 +242,16 @@ fn add_years(days: i64, years: i64) -> i64 {
     days_from_civil(y, m, d.min(days_in_month(y, m)))
 }
 
-pub fn days_in_month(year: i64, month: u8) -> u8 {
-    let leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
-    match month {
-        2 if leap => 29,
-        2 => 28,
-        4 | 6 | 9 | 11 => 30,
-        _ => 31,
-    }
+/// Days from the last Monday to a day since the epoch, 0 to 6.
+#[inline]
+pub fn since_monday(day: i64) -> i64 {
+    (day + 3).rem_euclid(7)
+}
+
+/// The same from the last Sunday.
+#[inline]
+pub fn since_sunday(day: i64) -> i64 {
+    since_monday(day + 1)
 }
 
 /// Argument `base` plus `amounts` units (None: the type's own unit, days or seconds), as the call's result type.

@@ -3,6 +3,8 @@
 //! Invariant: a reader never reads past its slice and never allocates by a length it has not checked against the bytes left.
 
 use crate::error::{Error, Result};
+use olly_types::varint::put_varint;
+use olly_types::varint::{unzigzag, zigzag};
 
 /// Appends to a byte vector.
 pub(crate) trait Put {
@@ -35,12 +37,8 @@ impl Put for Vec<u8> {
     fn u128(&mut self, n: u128) {
         self.extend_from_slice(&n.to_le_bytes());
     }
-    fn var(&mut self, mut n: u64) {
-        while n >= 0x80 {
-            self.push(n as u8 | 0x80);
-            n >>= 7;
-        }
-        self.push(n as u8);
+    fn var(&mut self, n: u64) {
+        put_varint(n, self);
     }
     fn ivar(&mut self, n: i64) {
         self.var(zigzag(n));
@@ -49,15 +47,6 @@ impl Put for Vec<u8> {
         self.var(b.len() as u64);
         self.extend_from_slice(b);
     }
-}
-
-/// Small numbers of either sign become small numbers.
-pub(crate) fn zigzag(n: i64) -> u64 {
-    ((n << 1) ^ (n >> 63)) as u64
-}
-/// Inverse of [`zigzag`].
-pub(crate) fn unzigzag(n: u64) -> i64 {
-    ((n >> 1) as i64) ^ -((n & 1) as i64)
 }
 
 /// Reads a byte slice from the front.

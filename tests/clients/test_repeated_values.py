@@ -44,7 +44,9 @@ def test_an_array_whose_items_share_a_text_is_not_copied_beyond_the_memory(small
 SAME, OTHERS = ", ".join("a" * 40), ", ".join(f"arrayPushBack(a, '{i}')" for i in range(40))
 
 
-@pytest.mark.parametrize("use", [f"uniqExact({SAME}) FROM t", f"countDistinctIf({SAME}, 1) FROM t", f"entropy({SAME}) FROM t", f"{SAME} FROM t", f"1 FROM t ORDER BY {OTHERS}"], ids=lambda use: use[:9])
+@pytest.mark.parametrize("use", [f"uniqExact({SAME}) FROM t", f"countDistinctIf({SAME}, 1) FROM t", f"entropy({SAME}) FROM t", f"{SAME} FROM t", f"1 FROM t ORDER BY {OTHERS}",
+                                 f"uniq({SAME}) FROM t", f"partitionId({SAME}) FROM t", f"concatAssumeInjective({SAME}) FROM t",
+                                 f"({SAME}) IN (SELECT {SAME.replace('a', 'emptyArrayString()')}) FROM t"], ids=lambda use: use[:9])
 def test_many_arrays_that_share_a_text_are_asked_for_together(small, use):
     sql = f"t AS (SELECT arrayWithConstant(n, repeat(toString(number), 20000)) AS a FROM numbers(2)) SELECT {use}"
     small.query(f"WITH 10 AS n, {sql}")

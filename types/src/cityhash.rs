@@ -3,24 +3,27 @@
 //!
 //! Source: Google CityHash 1.0.2, `city.cc`; combination rules: ClickHouse `src/Functions/FunctionsHashing.h`.
 
-const K0: u64 = 0xc3a5_c85c_97cb_3127;
-const K1: u64 = 0xb492_b66f_be98_f273;
-const K2: u64 = 0x9ae1_6a3b_2f90_404f;
+/// Primes that FarmHash, its successor, has too.
+pub const K0: u64 = 0xc3a5_c85c_97cb_3127;
+pub const K1: u64 = 0xb492_b66f_be98_f273;
+pub const K2: u64 = 0x9ae1_6a3b_2f90_404f;
 const K3: u64 = 0xc949_d7c7_509e_6557;
 
 /// Little-endian word at `at`; callers stay within the slice.
 #[inline]
-fn fetch64(s: &[u8], at: usize) -> u64 {
+pub fn fetch64(s: &[u8], at: usize) -> u64 {
     s.get(at..).and_then(|b| b.first_chunk::<8>()).map_or(0, |b| u64::from_le_bytes(*b))
 }
 
+/// The same of four bytes.
 #[inline]
-fn fetch32(s: &[u8], at: usize) -> u64 {
+pub fn fetch32(s: &[u8], at: usize) -> u64 {
     s.get(at..).and_then(|b| b.first_chunk::<4>()).map_or(0, |b| u64::from(u32::from_le_bytes(*b)))
 }
 
+/// The high bits go into the low ones.
 #[inline]
-fn shift_mix(v: u64) -> u64 {
+pub fn shift_mix(v: u64) -> u64 {
     v ^ (v >> 47)
 }
 
@@ -87,7 +90,8 @@ fn len33to64(s: &[u8]) -> u64 {
     shift_mix(r.wrapping_mul(K0).wrapping_add(vs)).wrapping_mul(K2)
 }
 
-fn weak32(s: &[u8], at: usize, mut a: u64, mut b: u64) -> (u64, u64) {
+/// The 32 bytes from `at` on and two seeds as two words.
+pub fn weak32(s: &[u8], at: usize, mut a: u64, mut b: u64) -> (u64, u64) {
     let (w, x, y, z) = (fetch64(s, at), fetch64(s, at + 8), fetch64(s, at + 16), fetch64(s, at + 24));
     a = a.wrapping_add(w);
     b = b.wrapping_add(a).wrapping_add(z).rotate_right(21);

@@ -25,6 +25,7 @@ pub mod search;
 pub mod text;
 pub mod ty;
 pub mod value;
+pub mod varint;
 pub mod views;
 
 pub use error::{Class, Code, Error, Result};

@@ -519,30 +519,30 @@ impl TableSchema {
         let kept = |c: &ColumnDef| ColumnDef { ty: c.kept_type().clone(), kept: None, ..c.clone() };
         Arc::new(TableSchema { columns: self.columns.iter().map(kept).collect(), ..TableSchema::clone(self) })
     }
-    /// A value of the CREATE's SETTINGS.
+    /// A value of the CREATE's SETTINGS: the last, where they have several.
     pub fn setting(&self, name: &str) -> Option<&str> {
-        self.settings.iter().find(|(n, _)| n == name).map(|(_, v)| v.as_str())
+        self.settings.iter().rfind(|(n, _)| n == name).map(|(_, v)| v.as_str())
     }
     /// Rows of one of ClickHouse's granules, at least 1. The store has its own.
     pub fn index_granularity(&self) -> u64 {
-        self.setting_or("index_granularity", 8192).max(1)
+        self.whole_setting("index_granularity").unwrap_or(8192).max(1)
     }
-    /// One of the CREATE's SETTINGS that is a whole number.
-    pub fn setting_or(&self, setting: &str, default: u64) -> u64 {
-        self.setting(setting).and_then(|n| n.parse().ok()).unwrap_or(default)
+    /// One of the CREATE's SETTINGS that is a whole number, however it is written.
+    pub fn whole_setting(&self, name: &str) -> Option<u64> {
+        self.setting(name).and_then(crate::text::parse_size)
     }
     /// Whether the CREATE's SETTINGS turn on what is off without them.
     pub fn is_on(&self, setting: &str) -> bool {
-        self.setting(setting).is_some_and(|value| !matches!(value, "0" | "false"))
+        self.setting(setting).is_some_and(|value| value != "0" && !value.eq_ignore_ascii_case("false"))
     }
     /// Whether ClickHouse merges the table's parts without OPTIMIZE: 0 and 1 as the size of a merge are the ways to forbid that.
     pub fn merges_by_itself(&self) -> bool {
-        !matches!(self.setting("max_bytes_to_merge_at_max_space_in_pool"), Some("0" | "1"))
+        !matches!(self.whole_setting("max_bytes_to_merge_at_max_space_in_pool"), Some(0 | 1))
     }
     /// Whether expired parts go without a statement. ClickHouse drops them whatever their size, unless one of these limits is 0.
     pub fn expires_by_itself(&self) -> bool {
         let limits = ["max_bytes_to_merge_at_max_space_in_pool", "max_number_of_merges_with_ttl_in_pool"];
-        limits.iter().all(|limit| self.setting(limit) != Some("0"))
+        limits.iter().all(|limit| self.whole_setting(limit) != Some(0))
     }
     /// Whether the table was told to store repeated blocks once, or each of them: the window that its engine has in ClickHouse,
     /// where it was given. (How far back it looks is one limit for all tables, DESIGN D22.)
@@ -551,7 +551,7 @@ impl TableSchema {
             true => "replicated_deduplication_window",
             false => "non_replicated_deduplication_window",
         };
-        self.setting(window).map(|n| n != "0")
+        self.setting(window).map(|_| self.whole_setting(window) != Some(0))
     }
     /// Whether it has such a window: where it was told nothing, a replicated table has one.
     pub fn has_deduplication_window(&self) -> bool {

@@ -259,8 +259,7 @@ pub fn array_of(values: &[Value], ty: &Type) -> Result<ArrayRef> {
 fn nullable_array(values: &[Value], t: &Type) -> Result<ArrayRef> {
     let plain = array_of(values, t)?;
     let nulls = arrow::buffer::NullBuffer::from_iter(values.iter().map(|v| !v.is_null()));
-    let data = plain.to_data().into_builder().nulls(Some(nulls)).build().map_err(arrow)?;
-    Ok(arrow::array::make_array(data))
+    crate::views::with_nulls(&plain, Some(nulls))
 }
 
 fn arrow(e: arrow::error::ArrowError) -> Error {

@@ -5,14 +5,7 @@ pub mod native;
 pub mod native_read;
 pub mod native_write;
 
-/// Appends LEB128.
-pub fn put_varint(mut n: u64, out: &mut Vec<u8>) {
-    while n >= 0x80 {
-        out.push(n as u8 | 0x80);
-        n >>= 7;
-    }
-    out.push(n as u8);
-}
+pub use olly_types::varint::put_varint;
 
 /// Appends a string with its varint length.
 pub fn put_string(s: impl AsRef<[u8]>, out: &mut Vec<u8>) {

@@ -329,17 +329,17 @@ impl<'a> Import<'a> {
                 }
             }
             DataType::Timestamp(unit, zone) => {
-                let ty = Type::DateTime64(digits(unit), zone.as_ref().map(zone_name));
+                let ty = Type::DateTime64(digits_of(unit), zone.as_ref().map(zone_name));
                 let ticks = self.ticks_within(cast(&DataType::Int64)?, &ty, wanted)?;
                 plain(ty, ticks)
             }
             DataType::Time32(unit) | DataType::Time64(unit) => {
-                let of_day = Type::DateTime64(digits(unit), Some("UTC".into()));
+                let of_day = Type::DateTime64(digits_of(unit), Some("UTC".into()));
                 plain(
                     if mark == Some(TIME) || matches!(wanted, Some(Type::DateTime(_) | Type::DateTime64(..))) {
                         of_day
                     } else {
-                        Type::Time(Some(digits(unit)))
+                        Type::Time(Some(digits_of(unit)))
                     },
                     cast(&DataType::Int64)?,
                 )
@@ -404,7 +404,7 @@ fn zone_name(zone: &Arc<str>) -> Arc<str> {
 }
 
 /// Digits of a second.
-fn digits(unit: &TimeUnit) -> u8 {
+pub(super) fn digits_of(unit: &TimeUnit) -> u8 {
     match unit {
         TimeUnit::Second => 0,
         TimeUnit::Millisecond => 3,

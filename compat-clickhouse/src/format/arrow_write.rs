@@ -1,6 +1,7 @@
 //! Arrow files and streams, written: carriers turned into the Arrow types that ClickHouse gives.
 
 use super::FormatOptions;
+use super::arrow_import::digits_of;
 use super::write::{Summary, Writer};
 use crate::block::Block;
 use arrow::array::{
@@ -183,16 +184,6 @@ fn unit(precision: u8) -> TimeUnit {
     }
 }
 
-/// Ticks a second of a unit, as a power of ten.
-fn unit_digits(unit: TimeUnit) -> u32 {
-    match unit {
-        TimeUnit::Second => 0,
-        TimeUnit::Millisecond => 3,
-        TimeUnit::Microsecond => 6,
-        TimeUnit::Nanosecond => 9,
-    }
-}
-
 /// A column's carrier as the type that [`field`] gives.
 pub(super) fn convert(array: &ArrayRef, ty: &Type, to: &DataType) -> Result<ArrayRef> {
     // Elements of rows that a LIMIT has left out may be no values of Arrow's type.
@@ -231,7 +222,7 @@ pub(super) fn convert(array: &ArrayRef, ty: &Type, to: &DataType) -> Result<Arra
         }
         (Type::DateTime64(p, _), DataType::Timestamp(u, _)) => {
             let a = array.as_primitive_opt::<at::Int64Type>().ok_or_else(wrong)?;
-            let factor = 10i64.pow(unit_digits(*u).saturating_sub(u32::from(*p)));
+            let factor = 10i64.pow(u32::from(digits_of(u)).saturating_sub(u32::from(*p)));
             let too_far = |out: i64| {
                 let text = format!("Cannot convert value {out} of type {ty} to {to}, which has no room for it");
                 Error::new(Code::ValueIsOutOfRangeOfDataType, text)
@@ -241,7 +232,7 @@ pub(super) fn convert(array: &ArrayRef, ty: &Type, to: &DataType) -> Result<Arra
             arrow::compute::cast(&scaled, to).map_err(ipc)?
         }
         (Type::Time(p), DataType::Time32(u) | DataType::Time64(u)) => {
-            let (from, digits) = (u32::from(p.unwrap_or(0)), unit_digits(*u));
+            let (from, digits) = (u32::from(p.unwrap_or(0)), u32::from(digits_of(u)));
             let ticks = arrow::compute::cast(array, &DataType::Int64).map_err(ipc)?;
             let a = ticks.as_primitive_opt::<at::Int64Type>().ok_or_else(wrong)?;
             let of_day = 0..86_400 * 10i64.pow(from);

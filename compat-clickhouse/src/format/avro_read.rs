@@ -14,6 +14,7 @@ use crate::input::{Input, Slice, at_end, read_array, read_varint, read_vec};
 use arrow::datatypes::i256;
 use olly_query::time::Offsets;
 use olly_types::text::{ColumnBuilder, Cursor, Room, Zone, parse_text};
+use olly_types::varint::{take_varint, unzigzag};
 use olly_types::{Code, Error, Result, Type};
 use std::io::Read;
 
@@ -49,10 +50,6 @@ struct Rest {
     from: usize,
     rows: i64,
     skips: usize,
-}
-
-fn unzigzag(n: u64) -> i64 {
-    (n >> 1) as i64 ^ -((n & 1) as i64)
 }
 
 async fn sized(input: &mut dyn Input, most: usize) -> Result<Vec<u8>> {
@@ -289,15 +286,7 @@ fn take<'a>(c: &mut Cursor<'a>, n: usize) -> Result<&'a [u8]> {
 }
 
 fn long(c: &mut Cursor<'_>) -> Result<i64> {
-    let mut n = 0u64;
-    for shift in 0..10 {
-        let b = c.next().ok_or_else(short)?;
-        n |= u64::from(b & 0x7f).checked_shl(7 * shift).unwrap_or(0);
-        if b & 0x80 == 0 {
-            return Ok(unzigzag(n));
-        }
-    }
-    Err(bad("a number of more than ten bytes"))
+    take_varint(|| c.next().ok_or_else(short))?.map(unzigzag).ok_or_else(|| bad("a number of more than ten bytes"))
 }
 
 fn bytes<'a>(c: &mut Cursor<'a>) -> Result<&'a [u8]> {

@@ -337,6 +337,11 @@ fn value_until(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, ends: Ends, out
         _ if matches!(base, Type::Enum8(_) | Type::Enum16(_)) && !o.text.enum_as_number => {
             parse_text(&f.text, ty, &o.text, out).or_else(|_| parse_text(f.text.trim_ascii(), ty, &o.text, out))
         }
+        _ if base.is_enum() && !f.text.trim_ascii().iter().all(|b| matches!(b, b'0'..=b'9' | b'+' | b'-')) => {
+            let text =
+                format!("'{}' is no number, as input_format_csv_enum_as_number asks", String::from_utf8_lossy(&f.text));
+            Err(Error::new(code, text))
+        }
         // Blanks around a number or a time are no part of it, whatever `trim_whitespaces` says of texts.
         _ => parse_text(f.text.trim_ascii(), ty, &o.text, out),
     };

@@ -359,26 +359,3 @@ impl Seen {
         self.0.into_iter().map(column).collect()
     }
 }
-
-/// `name Type, …`; nothing where it cannot be read, as in ClickHouse.
-pub fn hints(text: &str) -> Vec<(String, Type)> {
-    let (mut depth, mut quoted, mut start, mut parts) = (0i32, false, 0, Vec::new());
-    for (i, b) in text.bytes().enumerate() {
-        match b {
-            b'\'' => quoted = !quoted,
-            b'(' if !quoted => depth += 1,
-            b')' if !quoted => depth -= 1,
-            b',' if !quoted && depth == 0 => {
-                parts.push(text.get(start..i).unwrap_or_default());
-                start = i + 1;
-            }
-            _ => {}
-        }
-    }
-    parts.push(text.get(start..).unwrap_or_default());
-    let hint = |part: &&str| {
-        let (name, ty) = part.trim().split_once(char::is_whitespace)?;
-        Some((name.trim_matches('`').to_string(), Type::parse(ty.trim()).ok()?))
-    };
-    parts.iter().map(hint).collect::<Option<Vec<_>>>().unwrap_or_default()
-}

@@ -62,7 +62,9 @@ fn detect(
         return None;
     };
     let second = c.position();
-    let types = texts(c).ok().filter(|row| row.iter().all(|name| Type::parse(name).is_ok()));
+    // As they are printed: `text` and `char` are names of String too, and far likelier to be data.
+    let is_type = |name: &String| Type::parse(name).is_ok_and(|ty| ty.to_string() == *name);
+    let types = texts(c).ok().filter(|row| row.iter().all(is_type));
     if types.is_none() {
         c.seek(second);
     }

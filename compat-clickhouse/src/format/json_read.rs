@@ -4,6 +4,7 @@ use super::FormatOptions;
 use super::checks::check_fields;
 use super::header::read_header;
 use super::json::column_of_names;
+use super::names::Matching;
 use super::read::{LineOf, RowParser, Rows, Step};
 use super::text_read::{cut_off, failed_at, one_string};
 use olly_types::text::{Cursor, parse_text, read_json, read_json_text, read_json_text_as, skip_brackets, skip_json};
@@ -111,7 +112,10 @@ impl EachRow {
                 continue;
             }
             // One level deep, as in ClickHouse: the name is what columns have before their first dot.
-            let is_head = |(column, _): &(String, Type)| column.split_once('.').is_some_and(|(head, _)| head == key);
+            let is_key = |head: &str| {
+                head == key || rows.options.names != Matching::MatchCase && head.eq_ignore_ascii_case(&key)
+            };
+            let is_head = |(column, _): &(String, Type)| column.split_once('.').is_some_and(|(head, _)| is_key(head));
             if rows.options.import_nested_json && rows.columns.iter().any(is_head) {
                 self.object(c, rows, &format!("{key}."))?;
                 continue;

@@ -55,6 +55,7 @@ mod regexp;
 mod row_binary;
 mod rule;
 mod sql_insert;
+pub(crate) mod structure;
 mod table;
 mod template;
 mod text_read;

@@ -4,7 +4,7 @@ use super::avro::Codec;
 use super::checks::NativeTypes;
 use super::csv_read::{CsvInput, Ends};
 use super::custom::Delimiters;
-use super::guess::{InferOptions, Nullable, hints};
+use super::guess::{InferOptions, Nullable};
 use super::hive_text::Separators;
 use super::message_pack::UuidForm;
 use super::names::Matching;
@@ -353,7 +353,11 @@ fn infer(s: &Settings) -> Result<InferOptions> {
             Some("1") => Some(true),
             _ => None,
         },
-        hints: hints(s.get("schema_inference_hints").unwrap_or_default()),
+        // None count where one cannot be read, as in ClickHouse.
+        hints: s
+            .get("schema_inference_hints")
+            .and_then(|text| super::structure::columns(text).ok())
+            .unwrap_or_default(),
         names: names.split(',').map(str::trim).filter(|n| !n.is_empty()).map(str::to_string).collect(),
         message_pack_columns: s.u64_or("input_format_msgpack_number_of_columns", 0)?,
         rows: s.u64_or("input_format_max_rows_to_read_for_schema_inference", d.rows)?,

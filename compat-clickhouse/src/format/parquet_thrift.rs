@@ -6,6 +6,7 @@
 use super::parquet_bounds::bad;
 use Shape::{Any, Binary, Bool, Byte, Double, Int, List, Struct};
 use olly_types::Result;
+use olly_types::varint::{take_varint, unzigzag};
 
 /// Deepest nesting, of metadata and of columns.
 pub(super) const DEPTH: usize = 100;
@@ -104,20 +105,11 @@ impl<'a> Compact<'a> {
     }
 
     pub fn varint(&mut self) -> Result<u64> {
-        let mut n = 0u64;
-        for shift in 0..10 {
-            let b = self.byte()?;
-            n |= u64::from(b & 0x7f).checked_shl(7 * shift).unwrap_or(0);
-            if b & 0x80 == 0 {
-                return Ok(n);
-            }
-        }
-        Err(bad("a number of more than 10 bytes"))
+        take_varint(|| self.byte())?.ok_or_else(|| bad("a number of more than 10 bytes"))
     }
 
     pub fn int(&mut self) -> Result<i64> {
-        let n = self.varint()?;
-        Ok((n >> 1) as i64 ^ -((n & 1) as i64))
+        self.varint().map(unzigzag)
     }
 
     /// A number of 32 bits that is not negative: the library would cut a longer one.

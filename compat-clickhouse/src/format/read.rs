@@ -8,6 +8,7 @@ mod fill;
 use super::checks::Swelling;
 use super::header::may_be_marked;
 use super::names::Names;
+use super::rule::Rule;
 use super::values::ValuesFeeder;
 use super::{
     FormatOptions, Kind as Form, arrow_read, avro_read, bson, csv_read, custom, json_columns_read, json_read,
@@ -409,9 +410,12 @@ fn kind(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Resu
     };
     let marked = may_be_marked(format, columns.first().map(|(_, ty)| ty));
     let mut options = if format.kind == Form::Custom { custom::of_fields(options) } else { options.clone() };
-    options.text.enum_as_number = match format.kind {
-        Form::Csv => options.csv.enum_as_number,
-        Form::Tsv { .. } | Form::Tskv => options.tsv_enum_as_number,
+    let rule = if format.kind == Form::Regexp { options.regexp.rule } else { options.custom.rule };
+    options.text.enum_as_number = match (format.kind, rule) {
+        (Form::Csv, _) | (Form::Custom | Form::Regexp, Rule::Csv) => options.csv.enum_as_number,
+        (Form::Tsv { .. } | Form::Tskv, _) | (Form::Custom | Form::Regexp, Rule::Escaped | Rule::Raw) => {
+            options.tsv_enum_as_number
+        }
         _ => false,
     };
     // They are of the formats, not of their rules of escaping.

@@ -7,6 +7,7 @@ use crate::codec::{put_string, put_varint};
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::{self as at, DataType};
 use olly_types::text::{ColumnBuilder, Cursor, uuid_from_halves};
+use olly_types::varint::take_varint;
 use olly_types::{Code, Error, Result, Type};
 
 /// `format_binary_max_string_size` and `format_binary_max_array_size`; 0 for any size.
@@ -200,15 +201,8 @@ pub(super) fn fixed<const N: usize>(c: &mut Cursor<'_>) -> Result<[u8; N]> {
 }
 
 fn varint(c: &mut Cursor<'_>) -> Result<u64> {
-    let mut n = 0u64;
-    for shift in 0..10 {
-        let b = c.next().ok_or_else(short)?;
-        n |= u64::from(b & 0x7f).checked_shl(7 * shift).unwrap_or(0);
-        if b & 0x80 == 0 {
-            return Ok(n);
-        }
-    }
-    Err(Error::new(Code::CannotReadAllData, "Cannot read a variable-length integer: more than 10 bytes"))
+    let endless = || Error::new(Code::CannotReadAllData, "Cannot read a variable-length integer: more than 10 bytes");
+    take_varint(|| c.next().ok_or_else(short))?.ok_or_else(endless)
 }
 
 fn bytes<'a>(c: &mut Cursor<'a>, sizes: Sizes) -> Result<&'a [u8]> {

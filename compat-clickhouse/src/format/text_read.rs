@@ -277,6 +277,7 @@ impl RowParser for Tskv {
                 "Unexpected end of stream in TSKV format: a row ends with a line feed",
             ));
         }
+        let line = line.strip_suffix(b"\r").filter(|_| rows.options.tsv_input_crlf).unwrap_or(line);
         for pair in split_fields(line, false).filter(|p| !p.is_empty()) {
             let mut at = None;
             let mut escaped = false;

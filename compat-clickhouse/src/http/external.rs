@@ -4,11 +4,11 @@ use super::multipart;
 use super::request::{PARAMETER, Parameters, described};
 use crate::block::{Block, sent_bytes};
 use crate::format::{self, FormatOptions};
-use crate::input::{Held, Slice, parameter_text};
+use crate::input::{Held, Slice};
 use olly_query::engine::ExternalTable;
-use olly_query::sql::lexer::{Lexer, TokenKind, unquote};
 use olly_types::budget::Reservation;
-use olly_types::{Code, Error, Result, Type, limits};
+use olly_types::text::parameter_text;
+use olly_types::{Code, Error, Result, Type};
 use std::collections::{BTreeMap, HashSet};
 
 /// The files of a form; its other fields go to `p`.
@@ -77,10 +77,9 @@ async fn rows_of(
     };
     let bad = |e: Error| Error::new(e.code, format!("external table {}: {}", file.name, e.message));
     let columns: Vec<(String, Type)> = if let Some(structure) = get("_structure") {
-        split_types(structure).map_err(bad)?.iter().map(|c| column(c.trim())).collect::<Result<_>>().map_err(bad)?
+        format::structure::columns(structure).map_err(bad)?
     } else if let Some(types) = get("_types") {
-        let parse = |(i, t): (usize, &String)| Ok((format!("_{}", i + 1), Type::parse(t.trim())?));
-        split_types(types).map_err(bad)?.iter().enumerate().map(parse).collect::<Result<_>>().map_err(bad)?
+        format::structure::numbered(types).map_err(bad)?
     } else {
         return Err(Error::new(
             Code::BadArguments,
@@ -92,50 +91,4 @@ async fn rows_of(
     let block = format::table(name, &columns, &mut Held::new(&mut source, held), options).await.map_err(bad)?;
     held.resize(before + sent_bytes(&file.name, &block))?;
     Ok((block, columns))
-}
-
-/// `name Type`; the name may be quoted.
-fn column(text: &str) -> Result<(String, Type)> {
-    let first = Lexer::new(text.as_bytes(), 0, 0).next_token();
-    let (name, ty) = match text.split_at_checked(first.end as usize) {
-        Some((name, ty)) if first.kind == TokenKind::QuotedIdent && first.start == 0 => {
-            (String::from_utf8_lossy(&unquote(name.as_bytes())).into_owned(), ty)
-        }
-        _ => {
-            let (name, ty) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
-            (name.to_string(), ty)
-        }
-    };
-    Ok((name, Type::parse(ty.trim())?))
-}
-
-/// Splits at commas outside of brackets and quotes. Errors: 131 for a text longer than a type may be, 161 for more columns than a block may have.
-fn split_types(text: &str) -> Result<Vec<String>> {
-    if text.len() > Type::LONGEST_TEXT {
-        let text = format!("its structure is longer than {} bytes", Type::LONGEST_TEXT);
-        return Err(Error::new(Code::TooLargeStringSize, text));
-    }
-    let (mut depth, mut out, mut current) = (0i32, Vec::new(), String::new());
-    let (mut quote, mut escaped) = (None, false);
-    for c in text.chars() {
-        match c {
-            _ if escaped => escaped = false,
-            _ if quote == Some(c) => quote = None,
-            _ if quote.is_some() => escaped = c == '\\',
-            '\'' | '"' | '`' => quote = Some(c),
-            '(' => depth += 1,
-            ')' => depth -= 1,
-            ',' if depth == 0 => {
-                out.push(std::mem::take(&mut current));
-                continue;
-            }
-            _ => {}
-        }
-        current.push(c);
-    }
-    out.push(current);
-    if out.len() as u64 > limits::COLUMNS * 4 {
-        return Err(Error::new(Code::TooManyColumns, format!("a structure of {} columns", out.len())));
-    }
-    Ok(out)
 }

@@ -1,8 +1,8 @@
 //! What a request says: parameters, headers, credentials.
 
-use crate::input::parameter_text;
 use hyper::HeaderMap;
 use olly_query::engine::Settings;
+use olly_types::text::parameter_text;
 use olly_types::text::read_any_base64;
 use olly_types::{Code, Error, Result};
 use std::borrow::Cow;

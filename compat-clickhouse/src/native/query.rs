@@ -1,9 +1,10 @@
 //! The Query packet.
 
 use super::packet::{MAX_NAME, MAX_TEXT};
-use crate::input::{Input, parameter_text, read_array, read_string, read_u8, read_utf8, read_varint};
+use crate::input::{Input, read_array, read_string, read_u8, read_utf8, read_varint};
 use olly_query::engine::ClientVersion;
 use olly_query::settings::{self, Kind};
+use olly_types::text::parameter_text;
 use olly_types::text::{Cursor, read_quoted_string};
 use olly_types::{Code, Error, Result};
 

@@ -268,10 +268,10 @@ fn table_row(
             let all = olly_query::bind::parameterized::parameters_of(&v.query).into_iter();
             all.map(|(name, ty)| Value::Tuple(vec![s(name), s(ty)].into())).collect()
         })),
-        s(&t.partition_key_text),
-        s(sorting_key),
-        s(primary_key),
-        s(&t.sampling_key_text),
+        s(without_secrets(&t.partition_key_text)),
+        s(without_secrets(&sorting_key)),
+        s(without_secrets(&primary_key)),
+        s(without_secrets(&t.sampling_key_text)),
         list(kinds.into_iter().map(s).collect()),
         s(if merge_tree { "default" } else { "" }),
         count(totals.and_then(|(rows, _)| rows)),
@@ -330,7 +330,13 @@ fn constraints(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let mut out = Vec::new();
     for t in schemas(cx) {
         let row = |c: &olly_types::schema::ConstraintDef| {
-            vec![s(&t.database), s(&t.name), s(&c.name), Value::Int(i64::from(c.assume)), s(&c.expression)]
+            vec![
+                s(&t.database),
+                s(&t.name),
+                s(&c.name),
+                Value::Int(i64::from(c.assume)),
+                s(without_secrets(&c.expression)),
+            ]
         };
         out.extend(t.constraints.iter().map(row));
     }
@@ -347,7 +353,7 @@ fn indexes(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 s(&i.name),
                 s(i.family()),
                 s(&i.kind),
-                s(olly_query::ddl::index_list(&t, i)),
+                s(without_secrets(&olly_query::ddl::index_list(&t, i))),
                 Value::Int(0),
                 u(i.granularity),
                 u(0u64),
@@ -498,8 +504,12 @@ fn projections(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 s(&t.name),
                 s(&p.name),
                 Value::Int(i64::from(aggregates)),
-                Value::Array(keys.into_iter().map(s).collect()),
-                s(if p.index.is_empty() { olly_query::ddl::projection_text(p) } else { p.index.clone() }),
+                Value::Array(keys.into_iter().map(|key| s(without_secrets(&key))).collect()),
+                s(without_secrets(&if p.index.is_empty() {
+                    olly_query::ddl::projection_text(p)
+                } else {
+                    p.index.clone()
+                })),
                 Value::Map(p.settings.iter().map(|(name, value)| (s(name), s(setting_of(p, name, value)))).collect()),
             ]);
         }

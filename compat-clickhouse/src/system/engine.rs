@@ -149,7 +149,7 @@ fn functions(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         }
     }
     for (name, lambda) in cx.engine.catalog.functions() {
-        let own = olly_query::ddl::create_function_text(&name, &lambda);
+        let own = without_secrets(&olly_query::ddl::create_function_text(&name, &lambda));
         let text = |place| match place {
             0 => s(&name),
             4 => s(&own),

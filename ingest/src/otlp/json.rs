@@ -56,12 +56,8 @@ struct Out {
 const DEEPEST: usize = 127 - 4;
 
 impl Out {
-    fn varint(&mut self, mut n: u64) {
-        while n >= 0x80 {
-            self.bytes.push(n as u8 | 0x80);
-            n >>= 7;
-        }
-        self.bytes.push(n as u8);
+    fn varint(&mut self, n: u64) {
+        olly_types::varint::put_varint(n, &mut self.bytes);
     }
     fn tag(&mut self, number: u32, wire: u32) {
         self.varint(u64::from(number << 3 | wire));

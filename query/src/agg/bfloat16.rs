@@ -82,7 +82,7 @@ impl Group for Counts {
             let mut values: Vec<(f32, f64)> =
                 sorted(&group.0).into_iter().map(|(bits, count)| (f32::from_bits(bits << 16), *count as f64)).collect();
             // 0 and -0 are equal here.
-            values.sort_by(|a, b| a.0.partial_cmp(&b.0).unwrap_or(std::cmp::Ordering::Equal));
+            values.sort_by(|a, b| (a.0 + 0.0).total_cmp(&(b.0 + 0.0)));
             let all: f64 = values.iter().map(|(_, count)| count).sum();
             for level in &spec.levels {
                 let (wanted, mut met) = ((all * level).ceil(), 0.0);

@@ -240,14 +240,13 @@ fn as_in_tables(items: ArrayRef, ty: &Type, lengths: &[usize]) -> Result<ArrayRe
         return Ok(items);
     }
     let mut order: Vec<u32> = room_for(items.len())?;
-    let (members, mut probes) = (SetMembers::of(&items, ty)?, meter::Comparisons::default());
+    let (mut members, mut probes) = (SetMembers::of(&items, ty)?, meter::Comparisons::default());
     for length in lengths {
         let start = order.len();
+        order.extend(start as u32..(start + length) as u32);
         if is_ordered(length) {
             probes.add(length * length)?;
-            order.extend(members.order(start..start + length)?.into_iter().map(|i| start as u32 + i));
-        } else {
-            order.extend(start as u32..(start + length) as u32);
+            members.arrange(&mut order[start..])?;
         }
     }
     metered::take(&items, &UInt32Array::from(order)).map_err(internal)

@@ -8,6 +8,7 @@ use super::groups::{Group, Grouped, TOUCHED, before_growth};
 use super::number_set::NumberSet;
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats};
 use crate::expr::metered;
+use crate::func::crc::{CASTAGNOLI, ONES};
 use crate::func::num::{Native, array, bits, of_bits};
 use crate::state::Reader;
 use arrow::array::{Array, ArrayRef, AsArray};
@@ -86,23 +87,10 @@ impl Uniq {
         }
         // The remainder looks random, so that the answer is visibly no power of two; then the correction for hashes that
         // fell together in 32 bits.
-        let crc = !crc32c(&n.to_le_bytes());
-        let res = (n << self.skip) + (u64::from(crc) & ((1 << self.skip) - 1));
+        let res = (n << self.skip) + (CASTAGNOLI.word(ONES, n) & ((1 << self.skip) - 1));
         let p32 = (1u64 << 32) as f64;
         (p32 * (p32.ln() - (p32 - res as f64).ln())).round() as u64
     }
-}
-
-/// CRC-32C of a few bytes, as the processor's instruction computes it (reflected polynomial 0x82F63B78).
-fn crc32c(bytes: &[u8]) -> u32 {
-    let mut crc = u32::MAX;
-    for byte in bytes {
-        crc ^= u32::from(*byte);
-        for _ in 0..8 {
-            crc = if crc & 1 == 1 { (crc >> 1) ^ 0x82F6_3B78 } else { crc >> 1 };
-        }
-    }
-    !crc
 }
 
 /// The content hash of each row: of its bytes in Arrow's row format, which stored states hold.

@@ -93,7 +93,7 @@ pub(super) fn named(statistic: &str, interval: bool) -> Type {
 }
 
 /// Columns of tuples of numbers.
-pub(super) fn results<const N: usize>(ty: &Type, rows: &[[f64; N]]) -> Result<ArrayRef> {
+pub(crate) fn results<const N: usize>(ty: &Type, rows: &[[f64; N]]) -> Result<ArrayRef> {
     let Type::Tuple(sides) = ty else { return Err(Error::new(Code::LogicalError, "the result of a test is a tuple")) };
     tuples(ty, (0..sides.len().min(N)).map(|i| array(rows.iter().map(|r| r[i]).collect::<Vec<f64>>())).collect())
 }

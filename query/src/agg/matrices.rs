@@ -1,16 +1,13 @@
 //! Covariances and correlations of every two of several columns.
 
 use super::groups::{Group, Grouped, before_growth};
+use super::quantile::listed_as;
 use super::whole::Word;
 use super::{AGGREGATE, Aggregate, States};
-use crate::expr::internal;
 use crate::func::num::{array, illegal, natives};
 use crate::state::Reader;
-use arrow::array::{ArrayRef, ListArray};
-use arrow::buffer::OffsetBuffer;
-use olly_types::ty::carrier_field;
+use arrow::array::ArrayRef;
 use olly_types::{Result, Type};
-use std::sync::Arc;
 
 macro_rules! matrix {
     ($name:literal, $doc:literal, $f:expr) => {
@@ -129,11 +126,7 @@ impl Group for Sums {
                 }
             }
         }
-        let list = |item: &Type, lengths: usize, count: usize, values: ArrayRef| {
-            let offsets = OffsetBuffer::from_lengths(std::iter::repeat_n(lengths, count));
-            ListArray::try_new(carrier_field("item", item), offsets, values, None).map_err(internal)
-        };
-        let rows = list(&Type::Float64, *width, groups.len() * width, array(out))?;
-        Ok(Arc::new(list(&Type::array(Type::Float64), *width, groups.len(), Arc::new(rows))?))
+        let rows = listed_as(*width, &Type::Float64, groups.len() * width, array(out))?;
+        listed_as(*width, &Type::array(Type::Float64), groups.len(), rows)
     }
 }

@@ -26,7 +26,7 @@ mod group_sample;
 mod group_tests;
 pub(crate) mod groups;
 mod histogram_quantile;
-mod hypotheses;
+pub(crate) mod hypotheses;
 mod kept;
 mod map_sums;
 mod matrices;

@@ -8,12 +8,12 @@ use super::wide::Big;
 use super::{AGGREGATE, Aggregate, AggregateNulls, FirstParameter, States, TypeName};
 use crate::expr::internal;
 use crate::expr::metered::{self, array_of};
+use crate::func::array::lists_of;
 use crate::func::num::{array, illegal, wides};
 use crate::func::set_order::{Keys, binary, bits, in_table_order};
 use crate::func::wide;
 use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};
 use arrow::array::{ArrayRef, AsArray, BinaryViewArray, ListArray};
-use arrow::buffer::OffsetBuffer;
 use arrow::datatypes::i256;
 use arrow::row::Rows;
 use olly_types::value::value_at;
@@ -200,10 +200,7 @@ impl<T: Summed> Group for Moving<T> {
                 if *mean { own.over(window) } else { own }
             }));
         }
-        let offsets = OffsetBuffer::from_lengths(groups.iter().map(|group| group.0.len()));
-        let list =
-            ListArray::try_new(olly_types::ty::carrier_field("item", item), offsets, T::column(out, item)?, None);
-        Ok(Arc::new(list.map_err(internal)?))
+        lists_of(item, groups.iter().map(|group| group.0.len()), T::column(out, item)?)
     }
 }
 

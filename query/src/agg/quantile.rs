@@ -9,16 +9,15 @@ use super::ranked::{Spread, ranked_states};
 use super::whole::Word;
 use super::{AGGREGATE, Aggregate, States, TypeName};
 use crate::expr::meter;
+use crate::func::array::lists_of;
 use crate::func::num::{array, illegal};
 use crate::func::wide;
 use crate::state::Reader;
-use arrow::array::{ArrayRef, ListArray};
-use arrow::buffer::OffsetBuffer;
+use arrow::array::ArrayRef;
 use arrow::datatypes::i256;
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::cmp::Ordering;
-use std::sync::Arc;
 
 macro_rules! quantile {
     ($name:literal, $many:literal, $median:expr, $kind:ident, $doc:literal) => {
@@ -267,11 +266,7 @@ fn listed(spec: &Spec, groups: usize, values: ArrayRef) -> Result<ArrayRef> {
 
 /// Arrays of `levels` values for each group.
 pub(super) fn listed_as(levels: usize, item: &Type, groups: usize, values: ArrayRef) -> Result<ArrayRef> {
-    let lengths = std::iter::repeat_n(levels, groups);
-    let field = olly_types::ty::carrier_field("item", item);
-    Ok(Arc::new(
-        ListArray::try_new(field, OffsetBuffer::from_lengths(lengths), values, None).map_err(crate::expr::internal)?,
-    ))
+    lists_of(item, std::iter::repeat_n(levels, groups), values)
 }
 
 /// Most values of which `quantile` is exact, and most that wait to be put into bins beyond that.

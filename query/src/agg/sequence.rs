@@ -6,12 +6,11 @@
 use super::funnel::{EVENTS, conditions, met, moment};
 use super::whole::{Number, Whole};
 use super::{AGGREGATE, Aggregate, AggregateNulls};
+use crate::func::array::lists_of;
 use crate::func::num::{array, wides};
-use arrow::array::{ArrayRef, ListArray};
-use arrow::buffer::OffsetBuffer;
+use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::cmp::Ordering;
-use std::sync::Arc;
 
 macro_rules! sequence {
     ($name:literal, $nulls:ident, $doc:literal, $result:expr, $answer:ident) => {
@@ -278,12 +277,7 @@ impl Whole for Events {
         match answer {
             Answer::Whether => Ok(array(counts.into_iter().map(|n| n as u8).collect::<Vec<u8>>())),
             Answer::Count => Ok(array(counts)),
-            Answer::Times => {
-                let field = olly_types::ty::carrier_field("item", ty);
-                let list =
-                    ListArray::try_new(field, OffsetBuffer::from_lengths(lengths), i128::column(times, ty)?, None);
-                Ok(Arc::new(list.map_err(crate::expr::internal)?))
-            }
+            Answer::Times => lists_of(ty, lengths, i128::column(times, ty)?),
         }
     }
 }

@@ -4,13 +4,11 @@
 use super::groups::{Group, Grouped, push, tuples};
 use super::whole::Word;
 use super::{AGGREGATE, Aggregate, AggregateNulls};
+use crate::func::array::lists_of;
 use crate::func::num::{array, illegal, natives, not_of};
 use crate::state::Reader;
-use arrow::array::{Array, ArrayRef, AsArray, ListArray};
-use arrow::buffer::OffsetBuffer;
-use olly_types::ty::carrier_field;
+use arrow::array::{Array, ArrayRef, AsArray};
 use olly_types::{Code, Error, Result, Type};
-use std::sync::Arc;
 
 pub(super) const SERIES: Aggregate =
     Aggregate { arity: (1, 2), nulls: AggregateNulls::SkipPlain, grows: true, ..AGGREGATE };
@@ -81,7 +79,7 @@ impl Samples {
     }
     /// Ticks of a second.
     pub fn per_second(&self) -> i64 {
-        10i64.pow(u32::from(self.time.scale().unwrap_or(0)))
+        self.time.ticks_of_one() as i64
     }
     /// The type of a list of samples.
     fn list(&self) -> Type {
@@ -101,8 +99,7 @@ impl Samples {
         };
         let pair = Type::tuple([self.time.clone(), self.value.clone()]);
         let items = tuples(&pair, vec![times, values])?;
-        let lists = ListArray::try_new(carrier_field("item", &pair), OffsetBuffer::from_lengths(lengths), items, None);
-        Ok(Arc::new(lists.map_err(crate::expr::internal)?))
+        lists_of(&pair, lengths, items)
     }
 }
 

@@ -3,18 +3,17 @@
 //! `promql/functions.go`).
 
 use super::groups::{Group, Grouped, push};
+use super::quantile::listed_as;
 use super::time_series::{Columns, SERIES, Sample, Samples, ordered, save};
 use super::whole::{Number, Word};
 use super::{Aggregate, FirstParameter, States};
 use crate::expr::meter;
 use crate::func::num::illegal;
 use crate::state::Reader;
-use arrow::array::{ArrayRef, ListArray, PrimitiveArray};
-use arrow::buffer::OffsetBuffer;
+use arrow::array::{ArrayRef, PrimitiveArray};
 use arrow::datatypes::{Float32Type, Float64Type};
 use olly_types::error::tried;
 use olly_types::text::{Zone, parse_datetime_basic, parse_decimal};
-use olly_types::ty::carrier_field;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -370,8 +369,6 @@ impl Group for OnGrid {
             Type::Float64 => Arc::new(values.into_iter().collect::<PrimitiveArray<Float64Type>>()),
             other => return Err(illegal(&other, "a grid of times")),
         };
-        let field = carrier_field("item", &Type::nullable(grid.value()));
-        let lengths = OffsetBuffer::from_lengths(vec![grid.points; groups.len()]);
-        Ok(Arc::new(ListArray::try_new(field, lengths, items, None).map_err(crate::expr::internal)?))
+        listed_as(grid.points, &Type::nullable(grid.value()), groups.len(), items)
     }
 }

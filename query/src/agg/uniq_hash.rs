@@ -5,7 +5,7 @@
 //! and several arguments: CityHash of the bytes, combined, where every value is one run of bytes; SipHash of all of them where
 //! some is not (Nullable or arrays of texts inside, maps, tuples in tuples).
 
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use crate::func::hash::{raw, sip64, sip128};
 use crate::func::hash_algorithms::murmur_mix;
 use crate::func::num::natives;
@@ -38,6 +38,7 @@ pub fn combined(types: &[Type], args: &[ArrayRef]) -> Result<Vec<u64>> {
     };
     let rows = args.first().map_or(0, |a| a.len());
     if !kinds.iter().all(contiguous) {
+        metered::hold_row(&columns)?;
         return Ok(each_hashed(rows, &all_of(columns.iter().zip(&kinds), true)?, sip128));
     }
     let mut out: Option<Vec<u64>> = None;
@@ -129,7 +130,7 @@ fn writer(values: &ArrayRef, ty: &Type, counted: bool) -> Result<Writer> {
             all_of(values.as_struct().columns().iter().zip(elements.iter().map(|(_, ty)| ty)), counted)?
         }
         Type::LowCardinality(inner) => {
-            writer(&crate::expr::metered::cast(values, &inner.carrier()).map_err(internal)?, inner, counted)?
+            writer(&metered::cast(values, &inner.carrier()).map_err(internal)?, inner, counted)?
         }
         Type::Nullable(inner) => {
             let (plain, values) = (writer(values, inner, counted)?, Arc::clone(values));

@@ -40,7 +40,12 @@ pub(super) fn spread(name: &str, args: &[Expr], context: &EvalContext) -> Result
 }
 
 /// `arrayMap(x -> body(x), array)`.
-fn mapped(array: &Expr, item: &Type, context: &EvalContext, body: impl FnOnce(Expr) -> Result<Expr>) -> Result<Expr> {
+pub(super) fn mapped(
+    array: &Expr,
+    item: &Type,
+    context: &EvalContext,
+    body: impl FnOnce(Expr) -> Result<Expr>,
+) -> Result<Expr> {
     let body = body(Expr { kind: ExprKind::Parameter { depth: 0, index: 0 }, ty: item.clone() })?;
     let ty = body.ty.clone();
     let lambda = Expr { kind: ExprKind::Lambda { parameters: vec![item.clone()], body: Arc::new(body), names: 0 }, ty };

@@ -294,13 +294,11 @@ impl<'a> Binder<'a> {
             places.push((place, c));
         }
         let typed = |c: &ColumnDef| self.env.context.stored_type(&c.ty);
-        // An ALIAS of a shard's table is computed there, where it reads what this table does not.
+        // An ALIAS of the table behind is computed there, where it reads what this table does not.
         let is_left = |i: &usize| places.iter().all(|(place, _)| place != i);
         let left = || source.columns.iter().enumerate().filter(|(i, _)| is_left(i));
         let reads_more = |s: &SourceColumn| match &s.target {
-            Target::Alias(text) if schema.engine == Engine::Distributed => {
-                left().any(|(_, other)| crate::ddl::reads(text, &other.name))
-            }
+            Target::Alias(text) => left().any(|(_, other)| crate::ddl::reads(text, &other.name)),
             // So is one that expires, or has its default in rows from before it.
             Target::Stored(id) => source.scan.as_ref().is_some_and(|scan| {
                 let table = Arc::clone(scan.borrow().snapshot.schema());

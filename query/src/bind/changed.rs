@@ -66,6 +66,11 @@ fn missing() -> Error {
     Error::new(Code::LogicalError, "a column of the table is missing")
 }
 
+/// A mutation makes one row of one.
+pub(crate) fn array_join_refused() -> Error {
+    Error::new(Code::UnexpectedExpression, "arrayJoin is not allowed in mutations")
+}
+
 /// The column that stands now for one of the table as a statement found it. An ALTER meanwhile may have put another in its place, and
 /// what is written to the former is not read of rows that have the new one.
 pub(crate) fn successor(found: &TableSchema, now: &TableSchema, id: ColumnId) -> Result<ColumnId> {
@@ -191,7 +196,7 @@ impl Binder<'_> {
         self.keep_nested(&schema, &mut values, &mut scope)?;
         self.complete_nested(&schema, &scan, &mut values, Lengths::Checked, &mut scope)?;
         if !scope.pending.is_empty() {
-            return Err(Error::new(Code::UnexpectedExpression, "arrayJoin is not allowed in mutations"));
+            return Err(array_join_refused());
         }
         if !scope.attached.is_empty() {
             return Err(Error::unsupported("a correlated subquery in a mutation"));
@@ -518,10 +523,13 @@ pub(crate) fn made_of(schema: &TableSchema, updated: impl Iterator<Item = Column
     let reads = |c: &ColumnDef, other: &ColumnDef| {
         c.default.as_ref().is_some_and(|text| reads_column(&schema.columns, text, other))
     };
-    let is_computed = |c: &&ColumnDef| {
-        matches!(c.default_kind, DefaultKind::Materialized | DefaultKind::Alias)
-            && !schema.declared().any(|input| input.default_kind == DefaultKind::Ephemeral && reads(c, input))
+    let is_gone = |c: &ColumnDef| {
+        let whole = || crate::ddl::without_alias_columns(schema, c.default.as_deref()?).ok().map(|e| format_expr(&e));
+        let mut inputs = schema.declared().filter(|input| input.default_kind == DefaultKind::Ephemeral);
+        inputs.any(|input| whole().is_some_and(|text| reads_column(&schema.columns, &text, input)))
     };
+    let is_computed =
+        |c: &&ColumnDef| matches!(c.default_kind, DefaultKind::Materialized | DefaultKind::Alias) && !is_gone(c);
     let updated = updated.filter_map(|id| schema.column(id));
     let (mut next, mut left): (Vec<&ColumnDef>, Vec<&ColumnDef>) =
         (updated.collect(), schema.declared().filter(is_computed).collect());

@@ -1,8 +1,9 @@
 //! Columns by name: which table a name means, what stands behind it, and its subcolumns.
 
+use super::array_operators::mapped;
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named};
 use crate::engine::Used;
-use crate::expr::{Expr, ExprKind};
+use crate::expr::Expr;
 use crate::sql::rewrite::is_within;
 use olly_types::port::Access;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -272,9 +273,9 @@ impl Binder<'_> {
             (Type::String, "size") => call_named("length", vec![e], context),
             (Type::Nullable(t), "size") if *t.unnamed() == Type::String => call_named("length", vec![e], context),
             (Type::Nullable(_), "null") => call_named("isNull", vec![e], context),
-            (Type::Array(item), _) if !part.starts_with("size") || part == "size" => {
+            (Type::Array(item), _) if part.strip_prefix("size").is_none_or(|level| level.parse::<u64>().is_err()) => {
                 let item = (**item).clone();
-                self.of_each(e, item, |each| self.subcolumn(each, part))
+                mapped(&e, &item, &self.env.context, |each| self.subcolumn(each, part))
             }
             (ty, _) => Err(Error::new(Code::UnknownIdentifier, format!("Type {ty} has no subcolumn `{part}`"))),
         }
@@ -290,16 +291,7 @@ impl Binder<'_> {
             Type::Array(item) if matches!(item.unnamed(), Type::Array(_) | Type::Map(..)) => (**item).clone(),
             ty => return Err(Error::new(Code::UnknownIdentifier, format!("Type {ty} has no subcolumn `size{level}`"))),
         };
-        self.of_each(e, item, |inner| self.inner_sizes(inner, level - 1))
-    }
-
-    /// `arrayMap` over an array of `item`.
-    fn of_each(&self, e: Expr, item: Type, body: impl FnOnce(Expr) -> Result<Expr>) -> Result<Expr> {
-        let context = &self.env.context;
-        let body = body(Expr { kind: ExprKind::Parameter { depth: 0, index: 0 }, ty: item.clone() })?;
-        let ty = body.ty.clone();
-        let lambda = Expr { kind: ExprKind::Lambda { parameters: vec![item], body: Arc::new(body), names: 0 }, ty };
-        call_named("arrayMap", vec![lambda, e], context)
+        mapped(&e, &item, &self.env.context, |inner| self.inner_sizes(inner, level - 1))
     }
 }
 

@@ -84,10 +84,11 @@ fn order(a: &Value, b: &Value) -> Option<Ordering> {
     }
 }
 
+/// None for an integer that a float might round.
 fn float(value: &Value) -> Option<f64> {
     match value {
         Value::Float(f) => Some(*f),
-        other => other.as_i128().map(|n| n as f64),
+        other => other.as_i128().filter(|n| n.unsigned_abs() <= 1 << f64::MANTISSA_DIGITS).map(|n| n as f64),
     }
 }
 

@@ -458,7 +458,10 @@ impl Binder<'_> {
         }
         let ExprKind::Call { function, args } = &condition.kind else { return Err(ungrouped()) };
         let [a, b] = args.as_slice() else { return Err(ungrouped()) };
-        if function.name != "equals" || outside(a) == outside(b) {
+        // Where no type holds both, several groups may equal one value: 0 and -0 an integer, many decimals a float.
+        let is_inexact =
+            || [a, b].iter().any(|e| e.ty.base().is_float()) && self.join_key(a.clone(), b.clone()).is_err();
+        if function.name != "equals" || outside(a) == outside(b) || is_inexact() {
             return Err(ungrouped());
         }
         let mut key = |e: &Expr| {

@@ -9,10 +9,12 @@ use crate::ddl::{reads_column, terms_of_ttl};
 use crate::exec::QueryEnv;
 use crate::expr::{Expr, may_fail, of_ttl};
 use crate::plan::{Bound, Plan};
-use crate::sql::display::{format_expr, quote_ident};
+use crate::sql::display::{format_expr, quoted_ident};
 use crate::sql::rewrite::for_each_child;
+use crate::sql::rewrite::is_within;
 use crate::sql::{ast, expression_of};
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
+use olly_types::text::quote;
 use olly_types::{Result, Type, Value};
 use std::sync::Arc;
 
@@ -60,8 +62,7 @@ fn is_not_blanked(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) ->
         .iter()
         .filter(|c| c.default.is_none() && c.ttl.is_some() && reads_column(&table.columns, &text, c));
     let is_whole = |c: &ColumnDef| {
-        let (expired, mut name) = (has_passed(env, table, &expression_of(c.ttl.as_deref()?).ok()?), String::new());
-        quote_ident(&mut name, &c.name);
+        let (expired, name) = (has_passed(env, table, &expression_of(c.ttl.as_deref()?).ok()?), quoted_ident(&c.name));
         Some(format!("NOT ({expired} AND {name} IS NOT DISTINCT FROM defaultValueOfArgumentType({name}))"))
     };
     read.filter_map(is_whole).collect()
@@ -96,7 +97,7 @@ fn seconds(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> String
 pub(super) fn moment(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> String {
     let columns = super::visible(&table.columns);
     let mut wide = time.clone();
-    widen(&mut wide, &columns);
+    widen(&Binder::new(env, None), &mut wide, &columns);
     if *env.context.time_zone != *crate::time::SERVER.name()
         && let Ok(server) = env.as_of_server()
     {
@@ -110,13 +111,21 @@ pub(super) fn moment(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr)
     format!("toDateTime64({time}, 0, '{}')", crate::time::SERVER.name())
 }
 
-/// Makes Date32 of the Date columns that an expression reads, and DateTime64 of the DateTime ones.
-fn widen(e: &mut ast::Expr, columns: &[(String, Type)]) {
-    let ast::ExprKind::Identifier(parts) = &e.kind else { return for_each_child(e, &mut |e| widen(e, columns)) };
-    let column = columns.iter().find(|(name, _)| matches!(parts.as_slice(), [own] if own.value == *name));
-    let text = match column.map(|(_, ty)| ty.base()) {
-        Some(Type::Date) => format!("toDate32({})", format_expr(e)),
-        Some(Type::DateTime(_)) => format!("toDateTime64({}, 0)", format_expr(e)),
+/// Makes Date32 of the Dates that an expression reads of its columns, and DateTime64 of the DateTimes: what is added to them does not wrap then.
+fn widen(binder: &Binder<'_>, e: &mut ast::Expr, columns: &[(String, Type)]) {
+    match &mut e.kind {
+        ast::ExprKind::Identifier(_) => {}
+        ast::ExprKind::Lambda(lambda) => {
+            let free = beside_parameters(lambda, columns);
+            return widen(binder, &mut lambda.body, &free);
+        }
+        _ => return for_each_child(e, &mut |e| widen(binder, e, columns)),
+    }
+    let Ok(Expr { ty, .. }) = binder.standalone(e, columns) else { return };
+    let text = match ty.base() {
+        Type::Date => format!("toDate32({})", format_expr(e)),
+        Type::DateTime(_) => format!("toDateTime64({}, 0)", format_expr(e)),
+        _ if widened(&ty) != ty => format!("CAST({}, {})", format_expr(e), quote(&widened(&ty).to_string())),
         _ => return,
     };
     if let Ok(wide) = expression_of(&text) {
@@ -124,9 +133,34 @@ fn widen(e: &mut ast::Expr, columns: &[(String, Type)]) {
     }
 }
 
+/// The columns that a lambda's parameters do not hide.
+fn beside_parameters(lambda: &ast::Lambda, columns: &[(String, Type)]) -> Vec<(String, Type)> {
+    columns.iter().filter(|(name, _)| !lambda.params.iter().any(|own| is_within(name, &own.value))).cloned().collect()
+}
+
+/// A type with such times at any depth.
+fn widened(ty: &Type) -> Type {
+    match ty {
+        _ if !ty.is_or_holds(|own| matches!(own.base(), Type::Date | Type::DateTime(_))) => ty.clone(),
+        Type::Date => Type::Date32,
+        Type::DateTime(zone) => Type::DateTime64(0, zone.clone()),
+        Type::Nullable(own) => Type::nullable(widened(own)),
+        Type::LowCardinality(own) => widened(own),
+        Type::Array(item) => Type::array(widened(item)),
+        Type::Map(key, value) => Type::map(widened(key), widened(value)),
+        Type::Tuple(elements) => Type::Tuple(elements.iter().map(|(name, ty)| (name.clone(), widened(ty))).collect()),
+        other => other.clone(),
+    }
+}
+
 /// Gives the days of which an expression makes times (`toDateTime(d)`, `d + INTERVAL 1 HOUR`) their beginning in the server's zone,
 /// unless it names another. Answers whether the expression itself is a day. `binder`: one without the session's zone.
 fn begin_days(binder: &Binder<'_>, e: &mut ast::Expr, columns: &[(String, Type)]) -> bool {
+    if let ast::ExprKind::Lambda(lambda) = &mut e.kind {
+        let free = beside_parameters(lambda, columns);
+        begin_days(binder, &mut lambda.body, &free);
+        return false;
+    }
     let mut days = Vec::new();
     for_each_child(e, &mut |child| days.push(begin_days(binder, child, columns)));
     let Ok(bound) = binder.standalone(e, columns) else { return false };

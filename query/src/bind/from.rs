@@ -275,7 +275,7 @@ impl Binder<'_> {
             // ClickHouse may exchange their columns.
             return Err(Error::unsupported("additional_result_filter beside WITH TOTALS"));
         }
-        let parsed = crate::sql::expression_of(text)?;
+        let parsed = crate::sql::parse_expression(text.as_bytes(), Default::default())?;
         let columns = bound.columns.clone();
         let (plan, source) = subquery_source(bound, None);
         let mut scope = Scope::new(Rc::default());

@@ -13,7 +13,7 @@ use crate::expr::{Expr, ExprKind, SharedSet, ValueSet};
 use crate::sql::ast;
 use asked::Question;
 pub(super) use asked::{Asked, Members};
-use kinds::{array_depth, counts_by_number, is_numeric, is_time, loses_ticks};
+use kinds::{array_depth, counts_by_number, is_numeric, loses_ticks};
 use olly_types::error::tried;
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -269,6 +269,7 @@ impl<'a> Binder<'a> {
                     return Ok((low <= n && n <= high).then_some(value));
                 }
                 Type::Date => return Ok(u16::try_from(n).ok().map(|n| Value::UInt(n.into()))),
+                Type::Date32 => return Ok(i32::try_from(n).ok().map(|n| Value::Int(n.into()))),
                 Type::DateTime(_) if from.is_signed_integer() => return mismatch("Int64"),
                 Type::DateTime(_) | Type::Ipv4 if n > 0xFFFF_FFFF => return Ok(None),
                 _ => {}
@@ -300,7 +301,7 @@ impl<'a> Binder<'a> {
             return mismatch(&from.to_string());
         }
         if let (Value::Bytes(text), true) = (&value, from == Type::String) {
-            if is_time(to) {
+            if to.is_temporal() {
                 return super::compare::exact_time(text, to, &self.env.context).map(Some);
             }
             if to.is_enum() && !super::compare::has_member(to, text) {

@@ -10,7 +10,6 @@ use super::column::place;
 use super::join_on::{Keyed, constants, equality, ids, joins, last_of_keys, settle, with_arrays, within};
 use super::marks::take_off;
 use super::random::has_random_column;
-use super::virtuals::is_virtual;
 use super::{Binder, Scope, Source, SourceColumn, Target};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
@@ -260,8 +259,9 @@ impl Binder<'_> {
                 if !made || s.changed.contains_key(&(t, c)) {
                     continue;
                 }
-                let own = s.sources.get(t).and_then(|source| source.columns.get(c));
-                let is_alias = own.is_some_and(|c| matches!(c.target, Target::Alias(_)) && !is_virtual(&c.name));
+                let own = s.sources.get(t).and_then(|source| Some((source, source.columns.get(c)?)));
+                let is_alias = own
+                    .is_some_and(|(source, c)| matches!(c.target, Target::Alias(_)) && !self.is_virtual_in(source, c));
                 if let Ok(e) = self.source_column(s, t, c)
                     && !matches!(e.kind, ExprKind::Column(_))
                     && (!is_alias || e.as_literal().is_none())

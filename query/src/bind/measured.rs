@@ -9,7 +9,7 @@ use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use crate::plan::ColId;
-use crate::sql::display::quote_ident;
+use crate::sql::display::quoted_ident;
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::value::value_at;
 use olly_types::{Result, Type, Value};
@@ -93,15 +93,13 @@ impl Binder<'_> {
     }
 }
 
-fn quoted(name: &str) -> String {
-    let mut text = String::new();
-    quote_ident(&mut text, name);
-    text
-}
-
 /// A temporary table has no database.
 fn name_of(t: &TableSchema) -> String {
-    if t.database.is_empty() { quoted(&t.name) } else { format!("{}.{}", quoted(&t.database), quoted(&t.name)) }
+    if t.database.is_empty() {
+        quoted_ident(&t.name)
+    } else {
+        format!("{}.{}", quoted_ident(&t.database), quoted_ident(&t.name))
+    }
 }
 
 /// The rows of a query, which may read a table of engine Set.
@@ -125,7 +123,7 @@ fn keys_of(env: &Arc<QueryEnv>, t: &TableSchema) -> Option<Vec<Value>> {
     let distinct = match t.engine {
         Engine::Set => format!("* FROM {}", name_of(t)),
         Engine::Join => {
-            let keys: Vec<String> = super::keyed_table::keys_of(t).iter().map(|key| quoted(key)).collect();
+            let keys: Vec<String> = super::keyed_table::keys_of(t).iter().map(|key| quoted_ident(key)).collect();
             let is_key: Vec<String> = keys.iter().map(|key| format!("isNotNull({key})")).collect();
             format!("{} FROM {} WHERE {}", keys.join(", "), name_of(t), is_key.join(" AND "))
         }

@@ -97,12 +97,7 @@ fn as_parameter(value: &Value, ty: &Type, zone: Zone) -> Result<String> {
         Type::Array(_) | Type::Tuple(_) | Type::Map(..) => out.extend_from_slice(&plain),
         _ => write_escaped(&plain, &mut out),
     }
-    let mut text = String::with_capacity(out.len());
-    for chunk in out.utf8_chunks() {
-        text.push_str(chunk.valid());
-        text.extend(chunk.invalid().iter().map(|byte| format!("\\x{byte:02X}")));
-    }
-    Ok(text)
+    Ok(olly_types::text::parameter_text(out))
 }
 
 #[cfg(test)]

@@ -103,7 +103,7 @@ pub(super) fn of_table(schema: &TableSchema) -> usize {
 
 /// Whether it names a sharding key, behind its cluster, database and table.
 pub(super) fn has_key(schema: &TableSchema) -> bool {
-    schema.engine_arguments.as_deref().is_some_and(|arguments| arguments.split(',').count() > 3)
+    call_of(schema).is_ok_and(|call| call.args.len() > 3)
 }
 
 /// Whether a table function reads its table on shards.
@@ -392,7 +392,9 @@ impl Binder<'_> {
                 TableName { database: Some(ast::Ident::new(&*table.database)), name: ast::Ident::new(&*table.name) };
             let (plan, source) = self.indirectly(|| self.named_table(&name, None))?;
             let (plan, source) = self.sampled(plan, source)?;
-            let is_handed_on = |name: &str| is_of_table(name) || places.contains(&name) || !is_virtual(name);
+            let is_handed_on = |name: &str| {
+                is_of_table(name) || places.contains(&name) || !is_virtual(name) || table.column_named(name).is_some()
+            };
             let part = self.part(plan, source, |c| c.asterisk || is_handed_on(&c.name))?;
             // They are empty for a table without parts, but not for one that cannot tell them. As in ClickHouse, no Merge table does
             // to another.
@@ -491,9 +493,9 @@ impl Wanted {
     }
 }
 
-/// The call of `merge` that a table of engine Merge stands for.
-fn call_of(merge: &TableSchema) -> Result<Box<ast::FunctionCall>> {
-    let call = format!("merge({})", merge.engine_arguments.as_deref().unwrap_or_default());
+/// A call with the arguments of a table's engine: that of `merge` which one of engine Merge stands for.
+fn call_of(table: &TableSchema) -> Result<Box<ast::FunctionCall>> {
+    let call = format!("merge({})", table.engine_arguments.as_deref().unwrap_or_default());
     match crate::sql::expression_of(&call)?.kind {
         ExprKind::Function(f) => Ok(f),
         _ => Err(Error::new(Code::LogicalError, "a table of engine Merge of nothing")),

@@ -296,7 +296,7 @@ impl<'a> Binder<'a> {
                 source.columns.iter().enumerate().partition(|(_, c)| matches!(c.target, Target::Alias(_)));
             for (c, column) in own.into_iter().chain(aliases) {
                 let shown = !names.is_empty() || !is_merged(s, t, &column.name);
-                if (column.asterisk || all && !super::virtuals::is_virtual(&column.name)) && shown {
+                if (column.asterisk || all && !self.is_virtual_in(source, column)) && shown {
                     out.push((t, c, column.name.to_string()));
                 }
             }

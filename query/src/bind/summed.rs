@@ -153,8 +153,11 @@ pub(crate) fn map_to_sum<'a>(all: &'a [ColumnDef], def: &ColumnDef) -> Option<(V
         let base = item.base();
         let is_key = i == 0 || ["ID", "Key", "Type"].iter().any(|end| c.name.ends_with(end));
         let is_whole = base.is_integer() || base.is_wide_integer() || base.is_enum();
-        let is_name =
-            base.is_string() || matches!(base, Type::Date | Type::Date32 | Type::DateTime(_) | Type::Uuid | Type::Ipv4);
+        let is_name = base.is_string()
+            || matches!(
+                base,
+                Type::Date | Type::Date32 | Type::DateTime(_) | Type::Time(None) | Type::Uuid | Type::Ipv4 | Type::Ipv6
+            );
         let fits = if is_key { !item.is_nullable() && (is_whole || is_name) } else { is_summable(base) };
         if !fits {
             return None;

@@ -27,6 +27,14 @@ impl TextIndex {
         table.indexes.iter().filter_map(TextIndex::of)
     }
 
+    /// What its preprocessor calls the text: the name of a column without quotes.
+    fn column(&self) -> String {
+        match expression_of(&self.expression).map(|e| e.kind) {
+            Ok(ast::ExprKind::Identifier(mut parts)) if parts.len() == 1 => parts.swap_remove(0).value,
+            _ => self.expression.clone(),
+        }
+    }
+
     fn of(index: &IndexDef) -> Option<TextIndex> {
         let kind = (index.family() == "text").then(|| expression_of(&index.kind).ok())??;
         let ast::ExprKind::Function(kind) = &kind.kind else { return None };
@@ -79,14 +87,15 @@ impl Binder<'_> {
         if let Some(preprocessor) = index.preprocessor.as_ref().filter(|_| filters) {
             // Tokens in an array are taken as they are.
             let is_text = |e: &Expr| e.ty.base().is_string();
+            let column = index.column();
             if !args.first().is_some_and(is_text)
-                || crate::sql::rewrite::columns_read(preprocessor).iter().any(|c| *c != index.expression)
+                || crate::sql::rewrite::columns_read(preprocessor).iter().any(|c| *c != column)
             {
                 return Err(Error::unsupported(format!("{function} by the preprocessor of index {}", index.name)));
             }
             for arg in args.iter_mut().take(2).filter(|arg| is_text(arg)) {
                 let mut own = Scope::new(Rc::default());
-                own.lets.push(Let { at: 0, values: vec![(index.expression.clone(), arg.clone())] });
+                own.lets.push(Let { at: 0, values: vec![(column.clone(), arg.clone())] });
                 *arg = self.expr(preprocessor, &mut own)?;
             }
         }
@@ -143,13 +152,21 @@ impl Binder<'_> {
         // Which column of a subquery is which of its table is not known here. One that has the name of a table's column is taken for
         // that; any other may be the one with the index.
         let names = f.args.first().map(crate::sql::rewrite::columns_read).unwrap_or_default();
-        let names: Vec<&str> = names.iter().filter_map(|name| name.rsplit('.').next()).collect();
-        let is_stored = |name: &&str| self.scans.borrow().iter().any(|scan| schema(scan).column_named(name).is_some());
+        // The name of a table may stand before it.
+        let means = |name: &str, column: &str| {
+            name.strip_suffix(column).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+        };
+        let is_stored = |name: &String| {
+            self.scans.borrow().iter().any(|scan| schema(scan).declared().any(|c| means(name, &c.name)))
+        };
         let is_made = !names.iter().all(is_stored);
         let may_be = |scan: &crate::plan::Scan, index: &TextIndex| {
             let table = scan.snapshot.schema();
             let mut read = scan.columns.iter().filter_map(|(_, column, _)| table.column(column.column));
-            read.any(|c| (is_made || names.contains(&&*c.name)) && crate::ddl::reads(&index.expression, &c.name))
+            read.any(|c| {
+                (is_made || names.iter().any(|name| means(name, &c.name)))
+                    && crate::ddl::reads(&index.expression, &c.name)
+            })
         };
         let doubtful = |scan: &Rc<std::cell::RefCell<crate::plan::Scan>>| {
             TextIndex::all(&schema(scan)).find(|index| matters(index) && may_be(&scan.borrow(), index))

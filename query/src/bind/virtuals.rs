@@ -6,7 +6,7 @@ use crate::engine::ShownPart;
 use crate::exec::merged::is_read_by_parts;
 use crate::expr::Expr;
 use crate::insert::OFFSET_BITS;
-use crate::sql::display::quote_ident;
+use crate::sql::display::quoted_ident;
 use olly_types::port::Access;
 use olly_types::schema::TableSchema;
 use olly_types::text::quote;
@@ -45,7 +45,7 @@ const OF_PARTS: &[(&str, Type)] = &[
 ];
 
 /// Whether a name is that of such a column, of any table.
-pub(super) fn is_virtual(name: &str) -> bool {
+pub(crate) fn is_virtual(name: &str) -> bool {
     const OTHERS: &[&str] =
         &[NUMBER, ARRIVAL, shards::NUMBER, shards::COUNT, "_path", "_file", "_size", "_time", "_row_number"];
     NAMES.contains(&name) || OTHERS.contains(&name) || OF_PARTS.iter().any(|(own, _)| *own == name)
@@ -117,6 +117,12 @@ impl Binder<'_> {
             .collect()
     }
 
+    /// Whether a column is one of these, and not one that its table declares under such a name.
+    pub(super) fn is_virtual_in(&self, source: &Source, column: &SourceColumn) -> bool {
+        let table = || source.name.as_ref().and_then(|(database, name)| self.env.shared.catalog.table(database, name));
+        !column.asterisk && is_virtual(&column.name) && table().is_none_or(|t| t.column_named(&column.name).is_none())
+    }
+
     /// ClickHouse's name of the partition that has a tuple as its key.
     pub(super) fn partition_id(&self, key: Expr) -> Result<Expr> {
         super::call::typed_call("__partitionId", vec![key], Type::String, &self.env.context)
@@ -173,7 +179,10 @@ impl Binder<'_> {
             Some(place_by_number(&parts))
         } else {
             let arrival = if schema.fold.is_some() { format!("`{ARRIVAL}`") } else { "0".to_string() };
-            place_by_arrival(&parts, &arrival).filter(|_| !matches!(name, "_part_offset" | "_block_offset"))
+            // It goes by the virtual `_partition_id`, which a column of that name hides.
+            let is_known =
+                !matches!(name, "_part_offset" | "_block_offset") && schema.column_named("_partition_id").is_none();
+            place_by_arrival(&parts, &arrival).filter(|_| is_known)
         };
         let unordered = || Error::unsupported(format!("{name} of rows that are not read in the order of their parts"));
         let place = place.ok_or_else(unordered)?;
@@ -267,11 +276,7 @@ fn partition(schema: &TableSchema) -> Option<Arc<[KeyPart]>> {
         let column = schema.column(*id)?;
         let text = match &column.default {
             Some(text) if column.hidden => text.clone(),
-            _ => {
-                let mut name = String::new();
-                quote_ident(&mut name, &column.name);
-                name
-            }
+            _ => quoted_ident(&column.name),
         };
         Some(KeyPart { text, ty: column.ty.clone(), hidden: column.hidden.then_some(*id) })
     };

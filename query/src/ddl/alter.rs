@@ -175,10 +175,11 @@ fn changed_columns<'t>(table: &'t TableSchema, next: &TableSchema) -> Vec<&'t Co
 
 /// Whether a new column in the place of the old will not do for CLEAR: it would clear the partitions that are detached, too, and
 /// leave what is made of the column as it is.
-fn is_cleared_by_rows(env: &QueryEnv, t: &TableSchema, column: &str) -> bool {
+fn is_cleared_by_rows(env: &QueryEnv, t: &Arc<TableSchema>, column: &str) -> bool {
+    let owner = super::holder(env, t).map_or(t.id, |owner| owner.id);
     let is_read = |c: &ColumnDef| c.is_stored() && super::readers::is_materialized_from(t, c);
     t.engine != Engine::Memory && t.column_named(column).is_some_and(is_read) && !ttl::reads(&t.ttl_text, column)
-        || env.shared.snapshots.detached_parts().iter().any(|p| p.table == t.id)
+        || env.shared.snapshots.detached_parts().iter().any(|p| p.table == owner)
 }
 
 /// Whether the time by which parts are dropped has got another type: they have none of it until their rows store it.
@@ -389,7 +390,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
         ModifyOrderBy { expr } => order_by(env, t, expr, added)?,
         ModifySampleBy { expr } => {
             reads(expr, &t.columns)?;
-            let primary = if t.primary_key_text.is_empty() { &t.sort_key_text } else { &t.primary_key_text };
+            let primary = super::partition::primary_key(t);
             super::create::samples(env, t, expr, &expression_of(&format!("tuple({primary})"))?, &t.columns)?;
             t.sampling_key_text = format_expr(expr);
         }
@@ -550,7 +551,11 @@ fn order_by(env: &Arc<QueryEnv>, t: &mut TableSchema, expr: &ast::Expr, added: &
     is_prefix(&primary, expr)?;
     let old: Vec<String> = keys::parts(&stored_key(&t.order_by_clause)?).iter().map(|p| format_expr(p)).collect();
     for part in keys::parts(expr).iter().filter(|p| !old.contains(&format_expr(p))) {
-        if let Some(known) = columns_read(part).iter().find(|c| !added.contains(c)) {
+        let is_new = |name: &String| match t.column_named(name) {
+            Some(_) => added.contains(name),
+            None => added.iter().any(|column| crate::sql::rewrite::is_within(name, column)),
+        };
+        if let Some(known) = columns_read(part).iter().find(|name| !is_new(name)) {
             let text = format!(
                 "Existing column {known} is used in the expression that was added to the sorting key. You can add expressions that use only the newly added columns"
             );

@@ -286,9 +286,11 @@ impl<'a> Columns<'a> {
 
     /// All rows have the column's default: it is a new one of the same name.
     fn clear(&self, t: &mut TableSchema, i: usize, old: ColumnDef) -> Result<()> {
-        let name: &str = &old.name;
         refuse(!old.is_stored(), "CLEAR of a column that is not stored")?;
-        refuse(super::ttl::reads(&t.ttl_text, name), "CLEAR of a column that the TTL reads")?;
+        refuse(
+            super::readers::is_named(&t.columns, &super::ttl::names(&t.ttl_text), &old),
+            "CLEAR of a column that the TTL reads",
+        )?;
         refuse(super::readers::is_materialized_from(t, &old), "CLEAR of a column that a MATERIALIZED one reads")?;
         self.replace(t, i, ColumnDef { since: None, blank: false, former: None, ..old })
     }

@@ -226,14 +226,8 @@ pub(super) fn random_table(
     columns: Vec<ColumnDef>,
     database: &str,
 ) -> Result<TableSchema> {
-    let structure: Vec<String> = columns
-        .iter()
-        .map(|c| {
-            let mut text = String::new();
-            crate::sql::display::quote_ident(&mut text, &c.name);
-            format!("{text} {}", c.ty)
-        })
-        .collect();
+    let structure: Vec<String> =
+        columns.iter().map(|c| format!("{} {}", crate::sql::display::quoted_ident(&c.name), c.ty)).collect();
     let structure = ast::Literal::String(structure.join(", ").into_bytes());
     let own = engine.args.as_deref().unwrap_or_default();
     let args = std::iter::once(ast::Expr::bare(ast::ExprKind::Literal(structure))).chain(own.iter().cloned()).collect();

@@ -21,6 +21,7 @@ use crate::sql::{ParseOptions, parse_statement};
 use olly_types::catalog::CatalogCommand;
 use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, Engine, TableSchema, ViewDef};
+use olly_types::text::parameter_text;
 use olly_types::text::{DateTimeInput, TextOptions, parse_value};
 use olly_types::{Code, Error, Result, TableId, Type, Value};
 use std::rc::Rc;
@@ -299,7 +300,8 @@ fn source(env: &Arc<QueryEnv>, d: &ast::CreateDictionary, database: &str) -> Res
     // An empty one is as good as none.
     let text = |name: &str| {
         let given = source.args.iter().find(|(n, _)| n == name).map(|(_, e)| match &e.kind {
-            ast::ExprKind::Literal(ast::Literal::String(text)) => String::from_utf8_lossy(text).into_owned(),
+            // Bytes that are no UTF-8 can only stand in its literals, where their escapes mean the same.
+            ast::ExprKind::Literal(ast::Literal::String(text)) => parameter_text(text.clone()),
             ast::ExprKind::Identifier(parts) => parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."),
             _ => format_expr(e),
         });
@@ -332,7 +334,7 @@ fn source(env: &Arc<QueryEnv>, d: &ast::CreateDictionary, database: &str) -> Res
                     // As in the files in which dictionaries were declared first, a text is the expression's.
                     Some((_, ast::ExprKind::Literal(ast::Literal::String(text)))) if text.is_empty() => {}
                     Some((_, ast::ExprKind::Literal(ast::Literal::String(text)))) => {
-                        out.push_str(&format!("{} AS ", String::from_utf8_lossy(text)));
+                        out.push_str(&format!("{} AS ", parameter_text(text.clone())));
                     }
                     Some((e, _)) => out.push_str(&format!("{} AS ", format_bare(e))),
                     None => {}

@@ -103,7 +103,8 @@ fn truncate_database(env: &Arc<QueryEnv>, d: &ast::DropStatement, database: &str
         propose(env, CatalogCommand::Together(tables.iter().map(drop).collect()))?;
         return Ok(());
     };
-    for t in tables.iter().filter(|t| wanted.as_ref().is_none_or(|like| show::like(like, &t.name))) {
+    let is_wanted = show::like(wanted.as_ref())?;
+    for t in tables.iter().filter(|t| is_wanted(&t.name)) {
         let own = holder(env, t)?;
         // Views have the rows of others.
         if own.view.is_none() {

@@ -434,6 +434,10 @@ pub(super) fn own_settings(engine: Engine, changes: &[ast::SettingChange]) -> Re
             match s.name.as_str() {
                 "disk" if value != "default" => Err(Error::new(Code::UnknownDisk, format!("Unknown disk {value}"))),
                 "storage_policy" => super::table_settings::policy(&value).map(|()| (s.name.clone(), value)),
+                "join_any_take_last_row" | "join_use_nulls" | "persistent" | "compress" => {
+                    super::table_settings::in_range(s, "Bool", &value.to_ascii_lowercase())
+                        .map(|()| (s.name.clone(), value))
+                }
                 _ => Ok((s.name.clone(), value)),
             }
         }

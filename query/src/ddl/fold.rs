@@ -139,7 +139,8 @@ pub(super) fn complete(schema: &mut TableSchema, own: &[ast::Expr], columns: &mu
             {
                 schema.sort_key.push(id);
                 let known = if schema.sort_key_text.is_empty() { "" } else { ", " };
-                schema.sort_key_text = format!("{}{known}{version}", schema.sort_key_text);
+                schema.sort_key_text.push_str(known);
+                crate::sql::display::write_ident(&mut schema.sort_key_text, &version);
             }
             fold.version = Some(version);
         }

@@ -107,7 +107,7 @@ pub async fn fold_merges(engine: Engine, failures: Arc<MergeFailures>, stop: imp
 /// The partitions of all tables that fold rows in the background.
 fn seen(all: &Shared) -> BTreeMap<Key, Seen> {
     let delay = |table: &TableSchema| {
-        let own = table.setting("min_age_to_force_merge_seconds").and_then(|n| n.parse::<i64>().ok());
+        let own = table.whole_setting("min_age_to_force_merge_seconds").and_then(|n| i64::try_from(n).ok());
         own.filter(|n| *n > 0).unwrap_or(DELAY_SECONDS).saturating_mul(SECOND)
     };
     let tables = all.catalog.all_tables().into_iter().filter(|t| t.fold.is_some() && t.merges_by_itself());

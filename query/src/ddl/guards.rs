@@ -16,7 +16,7 @@ pub(super) fn new_projection(table: &TableSchema) -> Result<()> {
     if table.engine.folding().is_some() && table.setting(PROJECTION_MODE).is_none_or(|mode| mode == "throw") {
         return Err(with_projections(table.engine.name()));
     }
-    let most = table.setting("max_projections").and_then(crate::settings::size).unwrap_or(25);
+    let most = table.whole_setting("max_projections").unwrap_or(25);
     if table.projections.len() as u64 >= most {
         let text = format!("Maximum limit of {most} projection(s) exceeded (setting max_projections)");
         return Err(Error::new(Code::LimitExceeded, text));

@@ -6,6 +6,7 @@ use crate::engine::execute::{Outcome, readonly, text_block, with_binder};
 use crate::exec::{QueryEnv, run};
 use crate::expr::{LOOK, eval};
 use crate::func::Column;
+use crate::sql::ParseOptions;
 use crate::sql::ast::{Expr, Kill, KillKind};
 use crate::sql::display::format_expr;
 use crate::sql::without_secrets;
@@ -93,7 +94,7 @@ fn meant<'p>(env: &Arc<QueryEnv>, filter: &Expr, running: &'p [ProcessInfo]) -> 
             Column::Array(a) | Column::Const(a) => a,
             Column::Lambda(_) => return Err(Error::new(Code::IllegalTypeOfArgument, "the condition is a lambda")),
         };
-        if crate::agg::combinator::truth(&answer)?.value(0) {
+        if crate::func::meeting(&answer)?.value(0) {
             found.push(process);
         }
     }
@@ -109,7 +110,8 @@ fn ended(env: &QueryEnv, killed: &[Vec<String>]) -> bool {
 /// Columns of texts of those rows of a table of `system` that meet a condition.
 fn texts(env: &Arc<QueryEnv>, columns: &str, table: &str, filter: &Expr) -> Result<Vec<Vec<String>>> {
     let text = format!("SELECT {columns} FROM system.{table} WHERE {}", format_expr(filter));
-    let bound = with_binder(env, |b| b.query(&crate::bind::view_query(&text)?, &Rc::default()))?;
+    let bound =
+        with_binder(env, |b| b.query(&crate::bind::view_query_with(&text, ParseOptions::restated())?, &Rc::default()))?;
     let mut rows: Vec<Vec<String>> = Vec::new();
     run::feed(env, bound, &mut |batch| {
         for i in 0..batch.num_rows() {

@@ -21,8 +21,9 @@ use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, run};
 use crate::insert::{blank, nested_of};
 use crate::sql::ast::{self, AlterCommand};
-use crate::sql::display::{format_alter_command, format_expr, quote_ident};
+use crate::sql::display::{format_alter_command, quoted_ident};
 use crate::sql::expression_of;
+use crate::sql::rewrite::text_by_itself;
 use olly_types::partition::Partitions;
 use olly_types::port::{Settle, Settled};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, Folding, TableSchema};
@@ -265,14 +266,10 @@ fn read_by_subqueries(b: &Binder<'_>, table: &TableSchema) -> Vec<Vec<ColumnId>>
 /// A table for joins that shows one row of a key has the others stored: they go with that one. None for any other table.
 fn of_whole_keys(table: &TableSchema, filter: &ast::Expr) -> Result<Option<ast::Expr>> {
     let Some(keys) = crate::bind::unique_keys(table) else { return Ok(None) };
-    let quoted = |name: &str| {
-        let mut text = String::new();
-        quote_ident(&mut text, name);
-        text
-    };
-    let keys = keys.iter().map(|key| quoted(key)).collect::<Vec<_>>().join(", ");
-    let (database, name, filter) = (quoted(&table.database), quoted(&table.name), format_expr(filter));
-    expression_of(&format!("({keys}) IN (SELECT {keys} FROM {database}.{name} WHERE {filter})")).map(Some)
+    let keys = keys.iter().map(|key| quoted_ident(key)).collect::<Vec<_>>().join(", ");
+    let (database, name, filter) = (quoted_ident(&table.database), quoted_ident(&table.name), text_by_itself(filter)?);
+    let text = format!("({keys}) IN (SELECT {keys} FROM {database}.{name} WHERE {filter})");
+    Ok(Some(crate::sql::parse_expression(text.as_bytes(), crate::sql::ParseOptions::restated())?))
 }
 
 /// 344 where a setting forbids the statement.
@@ -360,11 +357,15 @@ pub(super) fn with_rows(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Arc<
 /// The same, if it can be changed.
 pub(super) fn changeable(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Arc<TableSchema>> {
     let own = with_rows(env, table)?;
-    if own.engine.is_merge_tree() || own.engine == Engine::Memory {
-        return Ok(own);
+    takes_mutations(&own).map(|()| own)
+}
+
+/// 48 for a table whose engine changes no rows.
+pub(super) fn takes_mutations(table: &TableSchema) -> Result<()> {
+    if table.engine.is_merge_tree() || table.engine == Engine::Memory {
+        return Ok(());
     }
-    let text = format!("Table engine {} doesn't support mutations", own.engine.name());
-    Err(Error::new(Code::NotImplemented, text))
+    Err(Error::new(Code::NotImplemented, format!("Table engine {} doesn't support mutations", table.engine.name())))
 }
 
 /// Columns to be updated, by id.
@@ -437,14 +438,14 @@ fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, col
     rewrite(env, table, meant, |b, now| {
         let found = now.stored_columns().find(|c| is_it(now, c) && c.default_kind == DefaultKind::Materialized);
         let Some((column, text)) = found.and_then(|c| Some((c, c.default.as_deref()?))) else { return Ok(None) };
-        let mut own = String::new();
-        quote_ident(&mut own, &column.name);
+        let own = quoted_ident(&column.name);
         let ty = quote(&column.ty.to_string());
         // No comparison tells -0 from 0, and states have none.
         let in_all = column.ty.is_or_holds(|ty| ty.base().is_float() || matches!(ty, Type::AggregateFunction(_)));
+        let value = expression_of(text)?;
+        let text = text_by_itself(&value)?;
         let differs = if in_all { "1".to_string() } else { format!("CAST({text}, {ty}) IS DISTINCT FROM {own}") };
         let filter = expression_of(&differs)?;
-        let value = expression_of(text)?;
         b.changed(now, &meant.values, &filter, &[(column.id, &value)], Readers::Stay).map(Some)
     })
 }

@@ -15,7 +15,7 @@ use crate::bind::changed::Readers;
 use crate::bind::table::find_any_table;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, run};
-use crate::sql::display::{format_expr, quote_ident};
+use crate::sql::display::{format_expr, quoted_ident};
 use crate::sql::{ast, expression_of};
 use arrow::array::{AsArray, BooleanArray, RecordBatch};
 use arrow::datatypes::UInt64Type;
@@ -286,8 +286,7 @@ fn clean_up(env: &Arc<QueryEnv>, table: &TableSchema, partition: &Meant, last: &
     let (mut changes, schema, _) = folded(env, table, partition, None, Some(last))?;
     let mut done = changes.fewer() == 0;
     if let Some(column) = schema.fold.as_ref().and_then(|f| f.deleted.as_deref()).filter(|_| done) {
-        let mut name = String::new();
-        quote_ident(&mut name, column);
+        let name = quoted_ident(column);
         let is_marked = expression_of(&name)?;
         let marked = with_binder(env, |b| {
             b.unhidden(|| b.changed(&schema, &partition.values, &is_marked, &[], Readers::Follow))

@@ -347,8 +347,13 @@ fn same_structure(from: &TableSchema, into: &TableSchema) -> Result<()> {
     Ok(())
 }
 
-fn primary_key(t: &TableSchema) -> &str {
-    if t.primary_key_text.is_empty() { &t.sort_key_text } else { &t.primary_key_text }
+/// The list of its parts; `PRIMARY KEY ()` has a clause and none.
+pub(super) fn primary_key(t: &TableSchema) -> &str {
+    if t.primary_key_text.is_empty() && t.primary_key_clause.is_empty() {
+        &t.sort_key_text
+    } else {
+        &t.primary_key_text
+    }
 }
 
 /// What becomes of the rows that are there, and of those that are copied.

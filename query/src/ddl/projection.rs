@@ -217,9 +217,7 @@ fn keeps_groups(old: &Plan, new: &Plan) -> Result<()> {
 fn bind(env: &Arc<QueryEnv>, t: &TableSchema, p: &ProjectionDef) -> Result<Plan> {
     let mut columns = Vec::new();
     for c in t.declared() {
-        let mut name = String::new();
-        crate::sql::display::quote_ident(&mut name, &c.name);
-        columns.push(format!("{name} {}", c.ty));
+        columns.push(format!("{} {}", crate::sql::display::quoted_ident(&c.name), c.ty));
     }
     let mut structure = String::new();
     write_string(&mut structure, format!("{}, {OF_PARTS}", columns.join(", ")).as_bytes());

@@ -99,8 +99,7 @@ pub(crate) fn in_key(t: &TableSchema, column: &ColumnDef) -> bool {
 pub(crate) fn in_declared_key(t: &TableSchema, column: &ColumnDef) -> bool {
     let keys = [&t.sort_key, &t.partition_key];
     // MODIFY ORDER BY adds to the key that is shown alone.
-    let shown = || expression_of(&format!("tuple({})", t.sort_key_text)).map(|e| columns_read(&e)).unwrap_or_default();
-    let is_shown = t.sort_key_text.contains(&*column.name) && shown().iter().any(|name| **name == *column.name);
+    let is_shown = reads_column(&t.columns, &format!("tuple({})", t.sort_key_text), column);
     keys.iter().any(|key| key_reads(t, key, column))
         || is_shown
         || reads_column(&t.columns, &t.sampling_key_text, column)

@@ -20,6 +20,9 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
             if r.if_exists.contains(&place) && !env.shared.catalog.databases().iter().any(|d| d.name == from) {
                 continue;
             }
+            if super::is_system(&to) {
+                return Err(Error::new(Code::DatabaseAlreadyExists, format!("Database {to} already exists")));
+            }
             let mut following = Vec::new();
             let (tables, owners) = (env.shared.catalog.tables(&from), replica::owners(env, |_| true));
             super::dependents::none_of_each(env, &tables)?;

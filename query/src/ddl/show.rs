@@ -7,6 +7,7 @@ use crate::bind::table::{find_any_table, unknown_table};
 use crate::engine::Block;
 use crate::engine::execute::{Outcome, stream, text_block, with_binder};
 use crate::exec::QueryEnv;
+use crate::func::like_regex;
 use crate::sql::ast::{self, LikeFilter, ObjectKind, Show, ShowFilter};
 use crate::sql::{ParseOptions, parse_statement, without_secrets};
 use olly_types::catalog::Database;
@@ -152,52 +153,25 @@ fn defined_table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Arc<Table
     detached.ok_or(Error { code: Code::CannotGetCreateTableQuery, ..missing })
 }
 
-pub(super) fn like(f: &LikeFilter, name: &str) -> bool {
-    let chars = |text: &str| -> Vec<char> {
-        if f.case_insensitive { text.to_lowercase().chars().collect() } else { text.chars().collect() }
-    };
-    matches(&chars(&String::from_utf8_lossy(&f.pattern)), &chars(name)) != f.not
+/// Tells which names a statement's LIKE lets through; all where it has none.
+pub(super) fn like(filter: Option<&LikeFilter>) -> Result<impl Fn(&str) -> bool> {
+    let compiled =
+        filter.map(|f| like_regex(&f.pattern, f.case_insensitive).map(|pattern| (pattern, f.not))).transpose()?;
+    Ok(move |name: &str| compiled.as_ref().is_none_or(|(pattern, not)| pattern.is_match(name.as_bytes()) != *not))
 }
 
-fn matches(pattern: &[char], text: &[char]) -> bool {
-    let (mut p, mut t) = (0, 0);
-    let mut star: Option<(usize, usize)> = None;
-    while t < text.len() {
-        match pattern.get(p) {
-            Some('%') => {
-                star = Some((p + 1, t));
-                p += 1;
-            }
-            Some('_') => {
-                p += 1;
-                t += 1;
-            }
-            Some('\\') if pattern.get(p + 1) == text.get(t) => {
-                p += 2;
-                t += 1;
-            }
-            Some(c) if Some(c) == text.get(t) && *c != '\\' => {
-                p += 1;
-                t += 1;
-            }
-            _ => match star {
-                Some((sp, st)) => {
-                    p = sp;
-                    t = st + 1;
-                    star = Some((sp, st + 1));
-                }
-                None => return false,
-            },
-        }
-    }
-    pattern.get(p..).unwrap_or_default().iter().all(|c| *c == '%')
+/// The same as a condition on a column.
+pub(super) fn like_condition(column: &str, f: &LikeFilter) -> String {
+    let (not, operator) = (if f.not { "NOT " } else { "" }, if f.case_insensitive { "ILIKE" } else { "LIKE" });
+    format!("{column} {not}{operator} {}", olly_types::text::quote(&String::from_utf8_lossy(&f.pattern)))
 }
 
 fn filtered(env: &Arc<QueryEnv>, names: Vec<String>, f: &ShowFilter, column: &str) -> Result<Outcome> {
     if f.filter.is_some() {
         return Err(Error::unsupported("SHOW … WHERE"));
     }
-    let mut names: Vec<String> = names.into_iter().filter(|n| f.like.as_ref().is_none_or(|l| like(l, n))).collect();
+    let is_wanted = like(f.like.as_ref())?;
+    let mut names: Vec<String> = names.into_iter().filter(|name| is_wanted(name)).collect();
     names.sort();
     if let Some(limit) = &f.limit {
         let limit = with_binder(env, |b| b.standalone(limit, &[]))?;
@@ -225,11 +199,7 @@ fn where_like(text: &mut String, filter: &ShowFilter, what: &str) -> Result<()> 
     if filter.filter.is_some() || filter.limit.is_some() {
         return Err(Error::unsupported(format!("{what} with WHERE or LIMIT")));
     }
-    if let Some(l) = &filter.like {
-        let (not, op) = (if l.not { "NOT " } else { "" }, if l.case_insensitive { "ILIKE" } else { "LIKE" });
-        let pattern = olly_types::text::quote(&String::from_utf8_lossy(&l.pattern));
-        text.push_str(&format!(" WHERE name {not}{op} {pattern}"));
-    }
+    text.extend(filter.like.iter().map(|like| format!(" WHERE {}", like_condition("name", like))));
     Ok(())
 }
 
@@ -248,13 +218,7 @@ fn names_where(env: &Arc<QueryEnv>, mut text: String, f: &ShowFilter) -> Result<
     if let Some(e) = &f.filter {
         text.push_str(&format!(" AND ({})", crate::sql::display::format_expr(e)));
     }
-    if let Some(l) = &f.like {
-        let (not, op) = (if l.not { "NOT " } else { "" }, if l.case_insensitive { "ILIKE" } else { "LIKE" });
-        text.push_str(&format!(
-            " AND name {not}{op} {}",
-            olly_types::text::quote(&String::from_utf8_lossy(&l.pattern))
-        ));
-    }
+    text.extend(f.like.iter().map(|like| format!(" AND {}", like_condition("name", like))));
     text.push_str(" ORDER BY name");
     if let Some(limit) = &f.limit {
         text.push_str(&format!(" LIMIT {}", crate::sql::display::format_expr(limit)));

@@ -7,10 +7,7 @@ use olly_types::text::quote;
 
 /// The condition that a LIKE or a WHERE puts on the rows, and a LIMIT behind `order`.
 fn filtered(text: String, name: &str, f: &ShowFilter, order: &str) -> String {
-    let like = |l: &LikeFilter| {
-        let (not, op) = (if l.not { "NOT " } else { "" }, if l.case_insensitive { "ILIKE" } else { "LIKE" });
-        format!("{name} {not}{op} {}", quote(&String::from_utf8_lossy(&l.pattern)))
-    };
+    let like = |like: &LikeFilter| super::show::like_condition(name, like);
     let mut out = format!("SELECT * FROM ({text})");
     let conditions: Vec<String> = f.like.iter().map(like).chain(f.filter.iter().map(format_expr)).collect();
     if !conditions.is_empty() {

@@ -11,6 +11,7 @@ use crate::exec::QueryEnv;
 use crate::settings::Enumeration;
 use crate::sql::ast;
 use olly_types::schema::TableSchema;
+use olly_types::text::parse_size;
 use olly_types::{Code, Error, Result, Type};
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -136,20 +137,13 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
         if known.type_name == "Bool" {
             value.make_ascii_lowercase();
         }
-        in_range(known, &value, matches!(s.value, ast::SettingValue::Literal(ast::Literal::String(_))))?;
+        in_range(s, known.type_name, &value)?;
         let number = ["Bool", "Float", "Int", "Milliseconds", "NonZeroUInt64", "Seconds", "UInt32", "UInt64"]
             .iter()
             .any(|t| known.type_name.starts_with(t) && known.type_name != "UInt64Auto");
-        if number && value.parse::<f64>().is_err() {
-            let Some(size) = crate::settings::size(&value) else {
-                let text = format!("Cannot parse value '{value}' of setting {} as a number", s.name);
-                return Err(Error::new(Code::CannotParseInputAssertionFailed, text));
-            };
-            // Who reads these knows no suffixes; the others are shown as they were written.
-            let read = ["index_granularity", "min_age_to_force_merge_seconds"];
-            if read.contains(&s.name.as_str()) || s.name.contains("deduplication_window") {
-                value = size.to_string();
-            }
+        if number && value.parse::<f64>().is_err() && parse_size(&value).is_none() {
+            let text = format!("Cannot parse value '{value}' of setting {} as a number", s.name);
+            return Err(Error::new(Code::CannotParseInputAssertionFailed, text));
         }
         if s.name == "storage_policy" {
             policy(&value)?;
@@ -163,7 +157,7 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
             return Err(Error::unsupported(text));
         }
         // Parts are made by it.
-        if s.name == "index_granularity" && value.parse::<u64>().unwrap_or(0) == 0 {
+        if s.name == "index_granularity" && parse_size(&value).unwrap_or(0) == 0 {
             return Err(Error::new(Code::BadArguments, format!("index_granularity: value {value} makes no sense")));
         }
         out.push((s.name.clone(), value));
@@ -171,10 +165,11 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
     Ok(out)
 }
 
-/// Refuses a value that the setting's type does not have. ClickHouse reads one that is `quoted`, and converts another.
-fn in_range(setting: &TableSetting, value: &str, quoted: bool) -> Result<()> {
-    let size = crate::settings::size(value);
-    let code = match setting.type_name {
+/// Refuses a value that the setting's type does not have. ClickHouse reads one that is in quotes, and converts another.
+pub(super) fn in_range(setting: &ast::SettingChange, type_name: &str, value: &str) -> Result<()> {
+    let (size, quoted) =
+        (parse_size(value), matches!(setting.value, ast::SettingValue::Literal(ast::Literal::String(_))));
+    let code = match type_name {
         "Bool" if matches!(value, "0" | "1" | "false" | "true") => return Ok(()),
         "Bool" if quoted => Code::CannotParseBool,
         "Bool" => Code::CannotConvertType,
@@ -187,12 +182,12 @@ fn in_range(setting: &TableSetting, value: &str, quoted: bool) -> Result<()> {
         },
         other => return Enumeration::of(other).map_or(Ok(()), |words| words.check(value)),
     };
-    Err(Error::new(code, format!("Value '{value}' of setting {} is no {}", setting.name, setting.type_name)))
+    Err(Error::new(code, format!("Value '{value}' of setting {} is no {type_name}", setting.name)))
 }
 
 /// Refuses granules of fewer bytes than the table's own least.
 pub(super) fn check_granule_bytes(table: &TableSchema) -> Result<()> {
-    let value = |name| table.setting(name).or(find(name).map(|known| known.default)).and_then(crate::settings::size);
+    let value = |name| table.setting(name).or(find(name).map(|known| known.default)).and_then(parse_size);
     match (value("index_granularity_bytes"), value("min_index_granularity_bytes")) {
         (Some(bytes @ 1..), Some(least)) if bytes < least => {
             let text = format!(
@@ -244,7 +239,7 @@ pub(super) fn modify(
         written.remove(&reset.name);
     }
     for (name, value) in given {
-        match kept.iter_mut().find(|(own, _)| *own == name) {
+        match kept.iter_mut().rfind(|(own, _)| *own == name) {
             Some(own) => own.1 = value,
             None => kept.push((name, value)),
         }

@@ -5,23 +5,20 @@
 use super::alter::{altered, of_rows};
 use super::columns::refuse;
 use super::create::{definition, fill_table, unfinished_name};
+use super::mutate::takes_mutations;
 use super::mutate::updates;
 use crate::bind::changed::made_of;
 use crate::engine::execute::Outcome;
 use crate::exec::{QueryEnv, TableRows};
+use crate::sql::ParseOptions;
 use crate::sql::ast::{self, AlterCommand, ObjectKind, StatementKind};
-use crate::sql::display::{format_expr, quote_ident};
+use crate::sql::display::{format_expr, quoted_ident};
+use crate::sql::rewrite::{drop_aliases, expand_aliases};
 use olly_types::batch::value_bytes;
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::text::quote;
-use olly_types::{Code, Error, Result};
+use olly_types::{Code, ColumnId, Error, Result};
 use std::sync::Arc;
-
-fn quoted(name: &str) -> String {
-    let mut out = String::new();
-    quote_ident(&mut out, name);
-    out
-}
 
 fn existing(env: &QueryEnv, name: &str) -> Result<TableRows> {
     let gone = || Error::new(Code::UnknownTable, format!("Temporary table {name} doesn't exist"));
@@ -109,29 +106,30 @@ pub(super) fn alter(env: &Arc<QueryEnv>, name: &str, commands: &[AlterCommand]) 
 }
 
 fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {
-    let same = |c: &ColumnDef| Some(quoted(&c.name));
+    let same = |c: &ColumnDef| Some(quoted_ident(&c.name));
     match command {
         AlterCommand::Delete { partition: None, filter } => {
             if table.engine != Engine::Join {
-                changeable(table)?;
+                takes_mutations(table)?;
             }
-            let filter = format_expr(filter);
+            let (filter, _) = written_out(filter, &[])?;
             // ClickHouse stores all columns of the rows that stay.
             let value = |c: &ColumnDef| same(c).filter(|_| !table.is_mark(c.id));
             remake(env, table, "", &value, &format!("({filter}) IS NULL OR NOT ({filter})"))
         }
         AlterCommand::Update { assignments, partition: None, filter } => {
-            changeable(table)?;
-            let (changes, filter) = (updates(table, assignments)?, format_expr(filter));
+            takes_mutations(table)?;
+            let changes = updates(table, assignments)?;
+            let (filter, values) = written_out(filter, &changes)?;
             let made = made_of(table, changes.iter().map(|(id, _)| *id));
             let is_marked_anew = |mark: &ColumnDef| {
                 let mut changed = changes.iter().filter_map(|(id, _)| table.column(*id)).chain(made.iter().copied());
                 changed.any(|c| c.since == Some(mark.id))
             };
-            let value = |c: &ColumnDef| match changes.iter().find(|(id, _)| *id == c.id) {
+            let value = |c: &ColumnDef| match changes.iter().zip(&values).find(|((id, _), _)| *id == c.id) {
                 Some((_, e)) => {
-                    let (e, ty) = (format_expr(e), quote(&c.ty.to_string()));
-                    Some(format!("if(__is_meant, CAST({e}, {ty}), {})", quoted(&c.name)))
+                    let ty = quote(&c.ty.to_string());
+                    Some(format!("if(__is_meant, CAST({e}, {ty}), {})", quoted_ident(&c.name)))
                 }
                 None => same(c).filter(|_| !made.iter().any(|own| own.id == c.id) && !is_marked_anew(c)),
             };
@@ -144,10 +142,38 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCom
     }
 }
 
+/// The texts of a command's condition and values for a SELECT, where an alias would hide a column and `arrayJoin` make more rows.
+fn written_out(filter: &ast::Expr, changes: &[(ColumnId, &ast::Expr)]) -> Result<(String, Vec<String>)> {
+    let mut all: Vec<ast::Expr> = std::iter::once(filter).chain(changes.iter().map(|(_, e)| *e)).cloned().collect();
+    expand_aliases(&mut all)?;
+    all.iter_mut().for_each(drop_aliases);
+    if all.iter().any(holds_array_join) {
+        return Err(crate::bind::changed::array_join_refused());
+    }
+    let mut texts = all.iter().map(format_expr);
+    Ok((texts.next().unwrap_or_default(), texts.collect()))
+}
+
+/// Outside of its subqueries.
+fn holds_array_join(e: &ast::Expr) -> bool {
+    let mut found = crate::bind::joins_array(e);
+    crate::sql::walk::for_each_child(e, &mut |part| found = found || holds_array_join(part));
+    found
+}
+
 /// Commands that change the definition, all at once: values go through no type in between.
 fn define(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&AlterCommand]) -> Result<()> {
     show_marks(env, table);
     let mut next = altered(env, table, commands)?;
+    if existing(env, &table.name)?.rows > 0 {
+        refuse(
+            next.ttl_text != table.ttl_text && !next.ttl_text.is_empty(),
+            "MODIFY TTL of a temporary table with rows",
+        )?;
+        if next.declared_stored().all(|c| carried(table, &next, c).is_none()) {
+            return Err(super::alter_column::none_left());
+        }
+    }
     // From now on ClickHouse shows it, as in the statements that it stores.
     super::table_settings::note_granularity(&mut next);
     remake(env, &next, "", &|c: &ColumnDef| carried(table, &next, c), "1")
@@ -158,7 +184,7 @@ fn carried(table: &TableSchema, next: &TableSchema, c: &ColumnDef) -> Option<Str
     let before = |c: &ColumnDef| {
         table.column(c.id).or_else(|| table.column(c.former?)).filter(|old| !old.hidden && old.is_stored())
     };
-    let mark_of = |old: &ColumnDef| table.column(old.since?).map(|mark| quoted(&mark.name));
+    let mark_of = |old: &ColumnDef| table.column(old.since?).map(|mark| quoted_ident(&mark.name));
     if let Some(marked) = next.columns.iter().find(|own| own.since == Some(c.id)) {
         return before(marked).map_or_else(|| Some("0".to_string()), mark_of);
     }
@@ -170,8 +196,8 @@ fn carried(table: &TableSchema, next: &TableSchema, c: &ColumnDef) -> Option<Str
     // NULL is left to the INSERT, which puts the DEFAULT in its place.
     let is_converted = old.ty != c.ty && (c.ty.is_nullable() || !old.ty.is_nullable());
     Some(match mark_of(old).filter(|_| is_blank && is_converted) {
-        Some(mark) => format!("if({mark}, CAST({}, {ty}), {absent})", quoted(&old.name)),
-        None => quoted(&old.name),
+        Some(mark) => format!("if({mark}, CAST({}, {ty}), {absent})", quoted_ident(&old.name)),
+        None => quoted_ident(&old.name),
     })
 }
 
@@ -190,13 +216,6 @@ fn show_marks(env: &QueryEnv, table: &TableSchema) {
     env.session.move_temporary(&table.name, Arc::new(with_marks(table)));
 }
 
-fn changeable(table: &TableSchema) -> Result<()> {
-    if table.engine.is_merge_tree() || table.engine == Engine::Memory {
-        return Ok(());
-    }
-    Err(Error::new(Code::NotImplemented, format!("Table engine {} doesn't support mutations", table.engine.name())))
-}
-
 /// Gives a table this definition, and the rows for which `kept` holds. `value`: a column's expression over the rows as they are; None
 /// where it gets its default. `with`: what stands ahead of the SELECT of these.
 fn remake(
@@ -209,9 +228,15 @@ fn remake(
     let shown = with_marks(next);
     let given = shown.declared_stored().filter_map(|c| Some((ast::Ident::new(&*c.name), value(c)?)));
     let (columns, values): (Vec<_>, Vec<_>) = given.unzip();
-    let query = format!("{with}SELECT {} FROM {} WHERE {kept}", values.join(", "), quoted(&next.name));
-    let query = (!columns.is_empty()).then(|| crate::bind::view_query(&query)).transpose()?;
+    let query = format!("{with}SELECT {} FROM {} WHERE {kept}", values.join(", "), quoted_ident(&next.name));
+    let query =
+        (!columns.is_empty()).then(|| crate::bind::view_query_with(&query, ParseOptions::restated())).transpose()?;
     // Stored rows keep what was computed for them, and are not checked again.
     let taking = TableSchema { constraints: Vec::new(), ..crate::insert::with_computed(&shown) };
-    put(env, next.clone(), taking, query.map(|query| (ast::InsertColumns::List(columns), query)))
+    put(
+        &Arc::new(env.for_rows_anew()?),
+        next.clone(),
+        taking,
+        query.map(|query| (ast::InsertColumns::List(columns), query)),
+    )
 }

@@ -7,7 +7,7 @@ use super::projection::projection_text;
 use super::readers::without_alias_columns;
 use crate::engine::Settings;
 use crate::sql::display::{
-    format_bare, format_elements, format_expr, format_statement_with, quote_ident, write_ident, write_string,
+    format_bare, format_elements, format_expr, format_statement_with, quoted_ident, write_ident, write_string,
 };
 use crate::sql::{MAX_STORED_SIZE, ParseOptions, ast, expression_of, parse_statement};
 use olly_types::catalog::Database;
@@ -185,8 +185,7 @@ pub(super) fn idle_elements(columns: &[ColumnDef], listed: &ast::TableElements) 
 }
 
 fn column(c: &ColumnDef) -> String {
-    let mut out = String::new();
-    quote_ident(&mut out, &c.name);
+    let mut out = quoted_ident(&c.name);
     out.push(' ');
     out.push_str(&c.ty.to_string());
     if c.default_kind != DefaultKind::None {

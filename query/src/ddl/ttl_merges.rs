@@ -144,7 +144,7 @@ fn needs_merges(table: &TableSchema) -> bool {
 fn seen(all: &Shared) -> BTreeMap<Key, Seen> {
     let mut out = BTreeMap::new();
     for table in all.catalog.all_tables().into_iter().filter(|table| needs_merges(table)) {
-        let timeout_seconds = table.setting("merge_with_ttl_timeout").and_then(|n| n.parse().ok());
+        let timeout_seconds = table.whole_setting("merge_with_ttl_timeout").and_then(|n| n.try_into().ok());
         let empty = Seen {
             version: table.version,
             timeout_seconds: timeout_seconds.unwrap_or(TIMEOUT_SECONDS),

@@ -226,6 +226,9 @@ pub(super) fn statement_outcome(
                     (None | Some(""), _) => {
                         return Err(Error::new(Code::BadArguments, "Parameter name cannot be empty."));
                     }
+                    (Some(name), ast::SettingValue::Literal(ast::Literal::String(text))) => {
+                        pairs.push((name.to_string(), olly_types::text::parameter_text(text.clone())));
+                    }
                     (Some(name), ast::SettingValue::Literal(l)) => pairs.push((name.to_string(), setting_text(l))),
                     _ => return Err(Error::unsupported(format!("setting {} to no literal", change.name))),
                 }

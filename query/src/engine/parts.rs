@@ -79,7 +79,7 @@ pub fn time_column(table: &TableSchema) -> Option<&ColumnDef> {
 }
 
 fn are_granules_adaptive(table: &TableSchema) -> bool {
-    table.setting_or("index_granularity_bytes", 10 << 20) > 0
+    table.whole_setting("index_granularity_bytes").unwrap_or(10 << 20) > 0
 }
 
 /// A part.
@@ -106,8 +106,8 @@ impl ShownPart {
     }
     /// Whether it has one file for all columns, as small parts have unless the table's settings want one for each.
     pub fn is_compact(&self, table: &TableSchema, bytes: u64) -> bool {
-        let is_small = bytes < table.setting_or("min_bytes_for_wide_part", 10 << 20)
-            || self.rows.rows < table.setting_or("min_rows_for_wide_part", 0);
+        let is_small = bytes < table.whole_setting("min_bytes_for_wide_part").unwrap_or(10 << 20)
+            || self.rows.rows < table.whole_setting("min_rows_for_wide_part").unwrap_or(0);
         is_small && are_granules_adaptive(table)
     }
     /// As many as ClickHouse makes of narrow rows. In a compact part less than half of one joins the one before it.

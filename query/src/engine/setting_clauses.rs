@@ -31,7 +31,9 @@ pub fn apply_settings(
                 let value = parameters.get(&p.name).ok_or_else(|| {
                     Error::new(Code::UnknownQueryParameter, format!("Substitution `{}` is not set", p.name))
                 })?;
-                settings.set(&change.name, value)?;
+                let mut text = Vec::new();
+                olly_types::text::unescape(value.as_bytes(), &mut text)?;
+                settings.set(&change.name, &String::from_utf8_lossy(&text))?;
             }
             ast::SettingValue::Function(f) => {
                 return Err(Error::unsupported(format!("setting {} = {}(…)", change.name, f.name)));

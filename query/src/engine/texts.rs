@@ -43,8 +43,7 @@ impl Settings {
             json_named_tuples_as_objects: self.bool_or("output_format_json_named_tuples_as_objects", true)?,
             json_skip_null_in_named_tuples: self
                 .bool_or("output_format_json_skip_null_value_in_named_tuples", false)?,
-            json_map_as_array_of_tuples: self.bool_or("output_format_json_map_as_array_of_tuples", false)?
-                || self.bool_or("input_format_json_map_as_array_of_tuples", false)?,
+            json_map_as_array_of_tuples: self.bool_or("output_format_json_map_as_array_of_tuples", false)?,
             decimal_trailing_zeros: self.bool_or("output_format_decimal_trailing_zeros", false)?,
             named_tuples_as_lines: false,
             bool_words: match (self.get("bool_true_representation"), self.get("bool_false_representation")) {
@@ -90,6 +89,7 @@ impl Settings {
             objects_as_strings: self.bool_or("input_format_json_read_objects_as_strings", true)?,
             arrays_as_strings: self.bool_or("input_format_json_read_arrays_as_strings", true)?,
             named_tuples_as_objects: self.bool_or("input_format_json_named_tuples_as_objects", true)?,
+            map_as_array_of_tuples: self.bool_or("input_format_json_map_as_array_of_tuples", false)?,
             empty_as_default: self.bool_or("input_format_json_empty_as_default", false)?,
             keeps_bad_escapes: !self.bool_or("input_format_json_throw_on_bad_escape_sequence", true)?,
         })

@@ -196,6 +196,13 @@ impl QueryEnv {
         env.settings.set("deduplicate_insert", "disable")?;
         Ok(env)
     }
+    /// The same query for rows that a table has already and gets again: nothing that is said of INSERTs holds them back.
+    pub fn for_rows_anew(&self) -> Result<QueryEnv> {
+        let mut env = self.again();
+        env.settings.set("max_partitions_per_insert_block", "0")?;
+        env.settings.set("insert_null_as_default", "1")?;
+        Ok(env)
+    }
     /// The same query while it [checks a definition](QueryEnv::checks_definition).
     pub fn for_definition(&self) -> Arc<QueryEnv> {
         Arc::new(QueryEnv { checks_definition: true, ..self.as_seen() })

@@ -5,7 +5,8 @@ use super::QueryEnv;
 use super::gather::Gathered;
 use super::node::only;
 use super::rows::RowOperator;
-use crate::func::set_order::{MOST, Table, binary, crc32c, text_hash, width};
+use crate::func::crc::{CASTAGNOLI, ONES};
+use crate::func::set_order::{MOST, Table, binary, text_hash, width};
 use crate::plan::udf::to_df;
 use arrow::array::{ArrayRef, RecordBatch, UInt32Array};
 use arrow::compute::{concat_batches, take_record_batch};
@@ -120,7 +121,7 @@ impl GroupOrder {
         }
         let words_of = |bytes: &[u8], words: usize| -> u64 {
             let zeroes = (words * 8).saturating_sub(bytes.len());
-            u64::from(crc32c(crc32c(u32::MAX, bytes), &vec![0; zeroes]))
+            CASTAGNOLI.each(CASTAGNOLI.text(ONES, bytes), std::iter::repeat_n(0, zeroes))
         };
         let all = |sized: Vec<(usize, Vec<u8>)>| sized.into_iter().flat_map(|(_, b)| b).collect::<Vec<u8>>();
         let table = |is_zero: bool| if is_zero { ZERO } else { OTHERS };

@@ -8,10 +8,10 @@ use super::held::shortened;
 use super::join_index::{Index, Row};
 use super::join_sorted::{Sorted, Values};
 use super::own::owned;
-use crate::agg::combinator::truth;
 use crate::expr::metered::take;
 use crate::expr::{copies, eval};
 use crate::func::Column;
+use crate::func::meeting;
 use crate::plan::udf::{ExprUdf, to_df};
 use crate::plan::{Inequality, Join, Pick};
 use arrow::array::{Array, ArrayRef, BooleanArray, RecordBatch, RecordBatchOptions, UInt32Array, new_null_array};
@@ -422,7 +422,7 @@ impl Joining {
             }));
         }
         let met = eval(&condition.expr, &args, pairs.len(), &self.env.context);
-        let met = met.and_then(|met| truth(&met.into_array(pairs.len())?)).map_err(to_df)?;
+        let met = met.and_then(|met| meeting(&met.into_array(pairs.len())?)).map_err(to_df)?;
         let mut met = met.iter();
         pairs.retain(|_| met.next() == Some(Some(true)));
         Ok(pairs)

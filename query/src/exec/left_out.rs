@@ -7,8 +7,8 @@
 use super::blocks::see_other_rows;
 use super::conditions::{conditions_of, has_part, ours};
 use super::source::SourceExec;
-use crate::agg::combinator::truth;
 use crate::expr::{Expr, eval, meter};
+use crate::func::meeting;
 use crate::func::{Column, EvalContext};
 use crate::plan::udf::{from_df, to_df};
 use arrow::array::{ArrayRef, BooleanArray, RecordBatch};
@@ -90,7 +90,7 @@ fn may_hold(e: &Expr, columns: &[Column], rows: usize, context: &EvalContext) ->
         (Some(operands), _) => operands.iter().try_fold(all, |so_far, own| Ok(&so_far & &of(own)?)),
         (_, Some(operands)) => operands.iter().try_fold(none, |so_far, own| Ok(&so_far | &of(own)?)),
         _ => {
-            let holds = eval(e, columns, rows, context).and_then(|own| truth(&own.into_array(rows)?));
+            let holds = eval(e, columns, rows, context).and_then(|own| meeting(&own.into_array(rows)?));
             Ok(tried(holds)?.map_or(all, |holds| holds.into_parts().0))
         }
     }

@@ -44,7 +44,7 @@ impl MostPartitions {
     /// None where there is no limit.
     pub fn of(table: &TableSchema, settings: &Settings) -> Option<MostPartitions> {
         const NAME: &str = "max_partitions_to_read";
-        let most: usize = settings.get(NAME).or_else(|| table.setting(NAME))?.parse().ok()?;
+        let most = olly_types::text::parse_size(settings.get(NAME).or_else(|| table.setting(NAME))?)? as usize;
         (most > 0 && !table.partition_key.is_empty()).then_some(MostPartitions { most, wanted: Wanted::Rows })
     }
 

@@ -7,8 +7,8 @@ use super::QueryEnv;
 use super::demanded::{Index, follows_key};
 use super::limits::Limit;
 use super::prune::Columns;
-use crate::agg::combinator::truth;
 use crate::expr::{Expr, ExprKind, eval};
+use crate::func::meeting;
 use crate::func::{Column, EvalContext};
 use crate::plan::Plan;
 use arrow::buffer::BooleanBuffer;
@@ -114,7 +114,7 @@ pub(super) fn met(conditions: &[Expr], batch: &ScanBatch, context: &EvalContext)
     let columns: Vec<Column> = batch.arrays.iter().cloned().map(Column::Array).collect();
     let mut met = BooleanBuffer::new_set(batch.rows);
     for e in conditions.iter().filter(|_| batch.rows > 0) {
-        met &= truth(&eval(e, &columns, batch.rows, context)?.into_array(batch.rows)?)?.values();
+        met &= meeting(&eval(e, &columns, batch.rows, context)?.into_array(batch.rows)?)?.values();
     }
     Ok(met)
 }

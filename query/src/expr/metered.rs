@@ -11,7 +11,7 @@ use arrow::buffer::BooleanBuffer;
 use arrow::datatypes::{DataType, UInt32Type};
 use arrow::error::ArrowError;
 use arrow::row::{RowConverter, Rows, SortField};
-use olly_types::batch::spread_bytes;
+use olly_types::batch::{spread_bytes, spread_bytes_by_row};
 use olly_types::{Result, Type, Value};
 
 /// Arrays below this size are made without asking: they are counted when the meter is next asked.
@@ -41,6 +41,16 @@ pub fn hold_converted(values: usize, to: &Type) -> Result<()> {
         _ => to.carrier().primitive_width().unwrap_or(size_of::<u128>()),
     };
     meter::ahead(values.saturating_mul(3 * each))
+}
+
+/// Holds the memory for the values of the widest row, each copied for itself: a call may name one wide column hundreds of times.
+pub fn hold_row(columns: &[ArrayRef]) -> Result<()> {
+    let rows = columns.first().map_or(0, |column| column.len());
+    if columns.iter().map(|column| spread_bytes(column, 0, rows)).sum::<u64>() < LARGE as u64 {
+        return Ok(());
+    }
+    // A list of bytes doubles.
+    ask(2 * spread_bytes_by_row(columns, rows).into_iter().max().unwrap_or(0) as usize)
 }
 
 /// [`olly_types::value::array_of`], or the meter's error.

@@ -3,6 +3,7 @@
 //! Invariant: members are of one type per position, without NULL (ClickHouse's `transform_null_in = 0`), and equality is
 //! that of carriers by their bits, as in ClickHouse's hash sets.
 
+use super::internal;
 use super::metered::{self, array_of};
 use crate::agg::groups::Seeded;
 use crate::agg::number_set::NumberSet;
@@ -10,7 +11,7 @@ use crate::func::num::bits;
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, UInt8Array};
 use arrow::row::{RowConverter, Rows, SortField};
 use olly_types::budget::{Budget, Reservation};
-use olly_types::{Code, Error, Result, Type, Value};
+use olly_types::{Result, Type, Value};
 use std::collections::HashSet;
 use std::sync::Arc;
 
@@ -54,10 +55,6 @@ impl std::fmt::Debug for ValueSet {
         }
         Ok(())
     }
-}
-
-fn internal(e: arrow::error::ArrowError) -> Error {
-    Error::new(Code::LogicalError, format!("set: {e}"))
 }
 
 impl ValueSet {

@@ -78,8 +78,13 @@ pub(crate) fn offsets_of(lengths: impl IntoIterator<Item = usize>, items: usize)
 
 /// Arrays of this type and these lengths.
 pub(crate) fn lists(ty: &Type, lengths: impl IntoIterator<Item = usize>, items: ArrayRef) -> Result<ArrayRef> {
-    let Type::Array(t) = ty else { return Err(illegal(ty, "an array function")) };
-    let list = ListArray::try_new(carrier_field("item", t), offsets_of(lengths, items.len())?, items, None);
+    let Type::Array(item) = ty else { return Err(illegal(ty, "an array function")) };
+    lists_of(item, lengths, items)
+}
+
+/// The same by the type of their items.
+pub(crate) fn lists_of(item: &Type, lengths: impl IntoIterator<Item = usize>, items: ArrayRef) -> Result<ArrayRef> {
+    let list = ListArray::try_new(carrier_field("item", item), offsets_of(lengths, items.len())?, items, None);
     Ok(Arc::new(list.map_err(internal)?))
 }
 

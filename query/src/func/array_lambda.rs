@@ -189,12 +189,7 @@ fn map(call: &Call<'_>) -> Result<ArrayRef> {
 pub(super) fn chosen(call: &Call<'_>) -> Result<(ListArray, BooleanArray)> {
     let (list, values, ty) = applied(call)?;
     let values = arrow::compute::cast(&values, &ty.base().carrier()).map_err(internal)?;
-    let truth = super::logical::truth(&values)?;
-    if truth.null_count() == 0 {
-        return Ok((list, truth));
-    }
-    let yes: BooleanArray = truth.iter().map(|v| Some(v == Some(true))).collect();
-    Ok((list, yes))
+    Ok((list, super::meeting(&values)?))
 }
 
 fn filter(call: &Call<'_>) -> Result<ArrayRef> {

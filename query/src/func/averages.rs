@@ -3,12 +3,12 @@
 use super::coerce::coerce_in;
 use super::num::{Native, array, illegal, natives, wides};
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls, PlainResult, wide};
-use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::typing::common_type;
 use crate::with_native;
 use arrow::array::{Array, ArrayRef};
 use arrow::buffer::NullBuffer;
+use olly_types::views::with_nulls;
 use olly_types::{Result, Type, Value};
 
 const BASE: Function = Function {
@@ -119,6 +119,5 @@ fn mean(call: &Call<'_>) -> Result<ArrayRef> {
         return Ok(values);
     }
     let nulls = NullBuffer::from(counts.iter().map(|n| *n > 0).collect::<Vec<bool>>());
-    let data = values.to_data().into_builder().nulls(Some(nulls)).build().map_err(internal)?;
-    Ok(arrow::array::make_array(data))
+    with_nulls(&values, Some(nulls))
 }

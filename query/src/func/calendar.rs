@@ -354,11 +354,7 @@ fn format(call: &Call<'_>) -> Result<ArrayRef> {
                     out.extend_from_slice(if letters.single_zero { b"0" } else { b"000000" });
                 }
                 Token::Fraction => {
-                    let fraction = format!("{:0digits$}", m.ticks);
-                    let all = letters.single_zero || letters.own_digits;
-                    let shown = if all { digits } else { digits.min(6) };
-                    out.extend_from_slice(fraction.as_bytes().get(..shown).unwrap_or_default());
-                    (digits..6).filter(|_| !all).for_each(|_| out.push(b'0'));
+                    m.fraction(digits, if letters.single_zero || letters.own_digits { digits } else { 6 }, out);
                 }
             }
         }

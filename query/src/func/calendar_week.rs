@@ -5,6 +5,7 @@ use super::datetime::call_zone;
 use super::num::*;
 use super::{Arg, Call};
 use crate::time::{Instants, Offsets};
+use crate::time::{since_monday, since_sunday};
 use arrow::array::ArrayRef;
 use olly_types::text::days_from_civil;
 use olly_types::{Code, Error, Result, Type};
@@ -27,7 +28,7 @@ fn week_of(m: &Moment, mode: u8, with_year: bool) -> (i64, i64) {
     if mode & 8 == 8 {
         let first_day = |year: i64| {
             let jan = days_from_civil(year, 1, 1);
-            jan - (jan + if monday_first { 3 } else { 4 }).rem_euclid(7)
+            jan - if monday_first { since_monday(jan) } else { since_sunday(jan) }
         };
         let mut year = m.year;
         if m.days >= first_day(year + 1) {
@@ -40,7 +41,7 @@ fn week_of(m: &Moment, mode: u8, with_year: bool) -> (i64, i64) {
     let mut week_year = with_year || mode & 2 == 2;
     let first_weekday = mode & 4 == 4;
     let jan = days_from_civil(m.year, 1, 1);
-    let weekday_of = |days: i64| (days + if monday_first { 3 } else { 4 }).rem_euclid(7);
+    let weekday_of = if monday_first { since_monday } else { since_sunday };
     let mut weekday = weekday_of(jan);
     let mut year = m.year;
     let mut first = jan;

@@ -15,6 +15,7 @@ use arrow::array::{Array, ArrayRef, AsArray, FixedSizeBinaryArray, ListArray, St
 use arrow::datatypes::DataType;
 use olly_types::text::{TextOptions, Zone, to_text};
 use olly_types::ty::carrier_field;
+use olly_types::views::with_nulls;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -97,8 +98,7 @@ pub fn convert(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, 
         (Type::Nullable(inner), Type::Nullable(outer)) => {
             let values = convert_valid(array, from, inner, outer, context, or_null(inner, outer, on_error))?;
             let nulls = arrow::buffer::NullBuffer::union(values.nulls(), array.logical_nulls().as_ref());
-            let data = values.to_data().into_builder().nulls(nulls).build().map_err(internal)?;
-            Ok(arrow::array::make_array(data))
+            with_nulls(&values, nulls)
         }
         (Type::Nullable(inner), _) => {
             if array.null_count() > 0 && on_error == OnError::Fail {

@@ -8,6 +8,7 @@ use crate::time::{Offsets, temporal, whole_seconds, zone_of};
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
 use olly_types::ty::{FIRST_DAY, LAST_DAY};
+use olly_types::views::with_nulls;
 use olly_types::{Code, Error, Result, Type};
 
 const DAYS: (i128, i128) = (FIRST_DAY as i128, LAST_DAY as i128);
@@ -16,10 +17,6 @@ const SECONDS: (i128, i128) = (-62_167_219_200, 253_402_300_799);
 
 /// The last day of which DateTime has each second.
 const LAST_WHOLE_DAY: i128 = 49_709;
-
-fn per_second(ty: &Type) -> i128 {
-    ty.scale().map_or(1, |p| 10i128.pow(u32::from(p)))
-}
 
 /// The error for a float that is no number of anything.
 pub(super) fn not_finite() -> Error {
@@ -38,7 +35,7 @@ pub(super) fn to_temporal(array: &ArrayRef, from: &Type, to: &Type, context: &Ev
         return Ok(std::sync::Arc::clone(array));
     }
     let days_out = matches!(to, Type::Date | Type::Date32);
-    let result = per_second(to);
+    let result = to.ticks_of_one();
     if let Type::DateTime64(p, _) = to
         && (from.is_float() || from.is_decimal())
     {
@@ -126,7 +123,7 @@ fn between(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext) -> R
     {
         return Ok(super::num::array(seconds));
     }
-    let (own, result) = (per_second(from), per_second(to));
+    let (own, result) = (from.ticks_of_one(), to.ticks_of_one());
     let mut out = Vec::with_capacity(array.len());
     let behind = context.modes.behind_times;
     let rows = array.logical_nulls();
@@ -176,7 +173,7 @@ pub(super) fn member(array: &ArrayRef, from: &Type, to: &Type, context: &EvalCon
     let (from, to) = (from.base(), to.base());
     let days = |t: &Type| matches!(t, Type::Date | Type::Date32);
     let mut offsets = Offsets::new(zone_of(if days(from) { to } else { from }, context)?);
-    let (own, result) = (per_second(from), per_second(to));
+    let (own, result) = (from.ticks_of_one(), to.ticks_of_one());
     let mut refused = Vec::with_capacity(array.len());
     let mut out = Vec::with_capacity(array.len());
     for v in wides(array)? {
@@ -210,9 +207,7 @@ pub(super) fn member(array: &ArrayRef, from: &Type, to: &Type, context: &EvalCon
     let values = temporal(clamped(out, to), to);
     let nulls = arrow::buffer::NullBuffer::from(refused.iter().map(|r| !r).collect::<Vec<_>>());
     let nulls = arrow::buffer::NullBuffer::union(Some(&nulls), arrow::array::Array::logical_nulls(array).as_ref());
-    let data =
-        arrow::array::Array::to_data(&values).into_builder().nulls(nulls).build().map_err(crate::expr::internal)?;
-    Ok(arrow::array::make_array(data))
+    with_nulls(&values, nulls)
 }
 
 /// Values out of a date type's range stop at its ends.

@@ -5,8 +5,8 @@
 
 use super::num::{Native, decimal_array, natives, ten_to, wides};
 use crate::agg::combinator::state::same_states;
-use crate::expr::metered;
 use crate::expr::metered::array_of;
+use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, StructArray};
 use arrow::datatypes::DataType;
 use olly_types::ty::carrier_field;
@@ -21,7 +21,7 @@ pub fn coerce(array: &ArrayRef, from: &Type, to: &Type) -> Result<ArrayRef> {
     }
     match (from, to) {
         (Type::LowCardinality(a), _) => {
-            let plain = metered::cast(array, &a.carrier()).map_err(super::super::expr::internal)?;
+            let plain = metered::cast(array, &a.carrier()).map_err(internal)?;
             coerce(&plain, a, to)
         }
         (_, Type::LowCardinality(b)) => olly_types::batch::dictionary_of(&coerce(array, from, b)?, b),
@@ -248,10 +248,6 @@ fn ticks(array: &ArrayRef, seconds: i64, digits: u8) -> Result<ArrayRef> {
 /// `array` with the nulls of `of`.
 pub fn with_nulls(array: ArrayRef, of: &ArrayRef) -> Result<ArrayRef> {
     olly_types::views::with_nulls(&array, of.logical_nulls())
-}
-
-fn internal(e: arrow::error::ArrowError) -> Error {
-    crate::expr::internal(e)
 }
 
 fn impossible(from: &Type, to: &Type) -> Error {

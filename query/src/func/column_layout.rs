@@ -135,6 +135,7 @@ pub const FUNCTIONS: &[Function] = &[
 
 /// The name of each row's partition, made once for a run of equal keys: a scan gives rows part by part.
 pub(super) fn partition_ids(key: &[ArrayRef], types: &[Type]) -> Result<ArrayRef> {
+    metered::hold_row(key)?;
     let (mut names, mut places) = (Vec::new(), Vec::new());
     for run in arrow::compute::partition(key).map_err(internal)?.ranges() {
         let values = key.iter().zip(types).map(|(column, ty)| Ok((value_at(column, run.start, ty)?, ty.clone())));

@@ -100,21 +100,7 @@ fn comparable(a: &Type, b: &Type) -> bool {
 
 /// What one of each interval is in a unit that both are multiples of: nanoseconds up to weeks, months above them.
 fn common_unit(a: IntervalUnit, b: IntervalUnit) -> Option<(i128, i128)> {
-    let size = |unit| match unit {
-        IntervalUnit::Nanosecond => (false, 1),
-        IntervalUnit::Microsecond => (false, 1_000),
-        IntervalUnit::Millisecond => (false, 1_000_000),
-        IntervalUnit::Second => (false, 1_000_000_000),
-        IntervalUnit::Minute => (false, 60_000_000_000),
-        IntervalUnit::Hour => (false, 3_600_000_000_000),
-        IntervalUnit::Day => (false, 86_400_000_000_000),
-        IntervalUnit::Week => (false, 604_800_000_000_000),
-        IntervalUnit::Month => (true, 1),
-        IntervalUnit::Quarter => (true, 3),
-        IntervalUnit::Year => (true, 12),
-    };
-    let ((months, x), (months_too, y)) = (size(a), size(b));
-    (months == months_too).then_some((x, y))
+    a.nanoseconds().zip(b.nanoseconds()).or(a.months().zip(b.months()))
 }
 
 /// Whether an element of a tuple, at any depth, may be NULL.
@@ -239,6 +225,7 @@ fn compare(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
         if decimal(a) && !b.is_float() || decimal(b) && !a.is_float() {
             let scale = a.scale().unwrap_or(0).max(b.scale().unwrap_or(0));
             // The width in which ClickHouse compares them: that of the decimal at the left of a number, else the wider one.
+            let width = super::wide::width;
             let bits = if decimal(b) { width(a).max(width(b)) } else { width(a) };
             return values!(raised(call, 0, scale, bits)?, raised(call, 1, scale, bits)?);
         }
@@ -264,16 +251,6 @@ fn compare(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
         return bytes(&as_bytes(&call.array(0)?, a, fixed)?, &as_bytes(&call.array(1)?, b, fixed)?, relation);
     }
     nested(call, relation)
-}
-
-/// Bits of a decimal's or an integer's storage.
-fn width(ty: &Type) -> u32 {
-    match ty {
-        Type::Decimal(..=9, _) => 32,
-        Type::Decimal(..=18, _) | Type::DateTime64(..) => 64,
-        Type::Decimal(..) => 128,
-        t => int_shape(t).map_or(64, |(_, bytes)| u32::from(bytes) * 8),
-    }
 }
 
 /// Argument `i` as decimals of `scale`, where a signed number of `bits` holds them. Overflow is error 407, or wraps.
@@ -315,7 +292,7 @@ pub(super) fn exact(i: i128, f: f64) -> Option<Ordering> {
     if f.is_nan() {
         return None;
     }
-    if f.abs() >= 1e20 {
+    if !(i128::MIN as f64..i128::MAX as f64).contains(&f) {
         return Some(if f > 0.0 { Ordering::Less } else { Ordering::Greater });
     }
     let whole = f.trunc();

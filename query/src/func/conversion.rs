@@ -120,7 +120,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value as Decimal(9, scale).",
         examples: &["SELECT toDecimal32(1.5, 2)"],
         infer: |a| decimal_type(a, 9),
-        eval: |c| to(c, OnError::Fail),
+        eval: to_decimal,
         nulls: Nulls::Own,
         nullable_parameter: super::NullableParameter::ToValue,
         ..BASE
@@ -132,7 +132,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value as Decimal(18, scale).",
         examples: &["SELECT toDecimal64(1.5, 2)"],
         infer: |a| decimal_type(a, 18),
-        eval: |c| to(c, OnError::Fail),
+        eval: to_decimal,
         nulls: Nulls::Own,
         nullable_parameter: super::NullableParameter::ToValue,
         ..BASE
@@ -144,7 +144,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value as Decimal(38, scale).",
         examples: &["SELECT toDecimal128(1.5, 2)"],
         infer: |a| decimal_type(a, 38),
-        eval: |c| to(c, OnError::Fail),
+        eval: to_decimal,
         nulls: Nulls::Own,
         nullable_parameter: super::NullableParameter::ToValue,
         ..BASE
@@ -156,7 +156,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value as Decimal(76, scale).",
         examples: &["SELECT toDecimal256(1.5, 2)"],
         infer: |a| decimal_type(a, 76),
-        eval: |c| to(c, OnError::Fail),
+        eval: to_decimal,
         nulls: Nulls::Own,
         nullable_parameter: super::NullableParameter::ToValue,
         ..BASE
@@ -224,6 +224,17 @@ pub(super) fn to(call: &Call<'_>, on_error: OnError) -> Result<ArrayRef> {
 fn decimal_of_text(call: &Call<'_>, on_error: OnError) -> Result<ArrayRef> {
     let text = super::coerce::coerce_bytes(&call.array(0)?, &call.types[0], &Type::String)?;
     convert(&text, &Type::String, call.result, call.context, on_error)
+}
+
+/// So it does wherever the result may be NULL.
+fn to_decimal(call: &Call<'_>) -> Result<ArrayRef> {
+    let from = &call.types[0];
+    if !from.is_nullable() || !matches!(from.base(), Type::FixedString(_)) {
+        return to(call, OnError::Fail);
+    }
+    let whole = Type::nullable(Type::String);
+    let text = super::coerce::coerce_bytes(&call.array(0)?, from, &whole)?;
+    convert(&text, &whole, call.result, call.context, OnError::Fail)
 }
 
 fn to_string_type(args: &[Arg]) -> Result<Type> {

@@ -217,7 +217,7 @@ fn change(call: &Call<'_>, part: Part) -> Result<ArrayRef> {
     let mut own = Offsets::new(zone_of(&call.types[0], call.context)?);
     let mut shown = Offsets::new(zone_of(call.result, call.context)?);
     let (first, last) = ends(call.result);
-    let per_second = call.result.scale().map_or(1, |p| 10i128.pow(u32::from(p)));
+    let per_second = call.result.ticks_of_one();
     let days_out = matches!(call.result.base(), Type::Date | Type::Date32);
     let row = |r| {
         let (local, ticks) = instants.local(r, &mut own);
@@ -288,7 +288,7 @@ fn moved(call: &Call<'_>, f: impl Fn(Zone, i64) -> i64) -> Result<ArrayRef> {
         Some(Value::Bytes(name)) => Zone::load(&String::from_utf8_lossy(&name))?,
         _ => return Err(Error::new(Code::IllegalColumn, "The time zone must be a constant string")),
     };
-    let per_second = call.types[0].scale().map_or(1, |p| 10i128.pow(u32::from(p)));
+    let per_second = call.types[0].ticks_of_one();
     let times = wide_vals(call, 0)?;
     let whole = matches!(call.result.base(), Type::DateTime(_));
     let row = |r| {
@@ -325,7 +325,7 @@ fn snowflake_zone(args: &[Arg], name: &str) -> Result<Option<std::sync::Arc<str>
 
 fn to_snowflake(call: &Call<'_>) -> Result<ArrayRef> {
     let (times, epoch) = (wide_vals(call, 0)?, epoch(call)?);
-    let per_second = call.types[0].scale().map_or(1, |p| 10i128.pow(u32::from(p)));
+    let per_second = call.types[0].ticks_of_one();
     // Finer times are rounded as floats, as in ClickHouse.
     let milliseconds = |ticks: i128| match per_second {
         1..=1000 => ticks * (1000 / per_second) - epoch,

@@ -5,9 +5,11 @@ use super::moment::iso_week;
 use super::num::*;
 use super::zones::by_zones;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality};
-use crate::time::{Instants, Offsets, days_in_month};
+use crate::time::since_monday;
+use crate::time::{Instants, Offsets};
 use crate::with_native;
 use arrow::array::ArrayRef;
+use olly_types::text::days_in_month;
 use olly_types::text::{Zone, civil_from_days, days_from_civil};
 use olly_types::{Result, Type};
 
@@ -159,7 +161,7 @@ fn part(call: &Call<'_>, f: impl Fn(&Parts) -> i64) -> Result<ArrayRef> {
 
 /// Digits behind the second.
 fn fraction(call: &Call<'_>, digits: u32) -> Result<ArrayRef> {
-    let per_second = call.types[0].scale().map_or(1, |p| 10i128.pow(u32::from(p)));
+    let per_second = call.types[0].ticks_of_one();
     let times = wide_vals(call, 0)?;
     let part = |r| times.get(r).rem_euclid(per_second) * 10i128.pow(digits) / per_second;
     with_native!(call.result, T => Ok(array((0..call.rows).map(|r| T::of_i128(part(r))).collect::<Vec<T>>())))
@@ -179,7 +181,7 @@ fn day_of_week(call: &Call<'_>) -> Result<ArrayRef> {
     let mut offsets = Offsets::new(call_zone(call, 2)?);
     let days = (0..call.rows).map(|r| instants.local(r, &mut offsets).0.div_euclid(86_400));
     let value = |(row, d): (usize, i64)| {
-        let monday = (d + 3).rem_euclid(7);
+        let monday = since_monday(d);
         let sunday = (monday + 1) % 7;
         (match modes.get(row) & 3 {
             0 => monday + 1,

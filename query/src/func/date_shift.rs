@@ -4,6 +4,7 @@ use super::datetime::{call_unit, call_zone, temporal, unit_argument};
 use super::num::*;
 use super::zones::by_zones;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality};
+use crate::time::since_monday;
 use crate::time::{self, Instants, Offsets, zone_of};
 use arrow::array::ArrayRef;
 use olly_types::text::civil_from_days;
@@ -207,7 +208,7 @@ fn difference(call: &Call<'_>, whole: bool) -> Result<ArrayRef> {
         };
         let (la, lb) = (clock(&a, la, seconds.0, &mut za), clock(&b, lb, seconds.1, &mut zb));
         let (ra, rb) = (rest(unit, la, fraction(ta, a.per_second())), rest(unit, lb, fraction(tb, b.per_second())));
-        let weekday = |day: i64| (day + 3).rem_euclid(7);
+        let weekday = since_monday;
         let more = match weekday(da).cmp(&weekday(db)) {
             // Whichever is the earlier, as ClickHouse has it.
             order if unit == Week && order.is_ne() => order.is_gt(),
@@ -228,7 +229,7 @@ fn difference(call: &Call<'_>, whole: bool) -> Result<ArrayRef> {
 /// Number of a day's week; before 1970 as ClickHouse divides, towards zero. Days before its table, which begins in 1900,
 /// are a week earlier, and so are the first two of a DateTime64.
 fn week(day: i64, ty: &Type) -> i64 {
-    let monday = day - (day + 3).rem_euclid(7);
+    let monday = day - since_monday(day);
     let first = FIRST_DAY_OF_TABLE + if matches!(ty.base(), Type::DateTime64(..)) { 2 } else { 0 };
     (monday + 8) / 7 - i64::from(day < first)
 }

@@ -5,6 +5,7 @@ use super::num::*;
 use super::zones::by_zones;
 use super::{Arg, Call, Column, FUNCTION, Family, Function, LowCardinality, interval_origin};
 use crate::time::{self, Instants, Offsets};
+use crate::time::{since_monday, since_sunday};
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
 use olly_types::text::{Zone, civil_from_days, days_from_civil};
@@ -82,7 +83,7 @@ pub const FUNCTIONS: &[Function] = &[
         eval: |c| {
             let instants = Instants::of(c, 0)?;
             let mut offsets = Offsets::new(call_zone(c, 1)?);
-            let monday = |day: i64| day - (day + 3).rem_euclid(7);
+            let monday = |day: i64| day - since_monday(day);
             let out = (0..c.rows).map(|r| {
                 let last = if *c.result == Type::Date { i64::from(u16::MAX) } else { i64::MAX };
                 let days = instants.local(r, &mut offsets).0.div_euclid(86_400).min(last);
@@ -189,7 +190,7 @@ fn start_in(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone, clam
     }
     let instants = Instants::of(call, 0)?;
     let mut offsets = Offsets::new(zone);
-    let (own, result) = (instants.per_second(), call.result.scale().map_or(1, |p| 10i128.pow(u32::from(p))));
+    let (own, result) = (instants.per_second(), call.result.ticks_of_one());
     let days_out = matches!(call.result.base(), Type::Date | Type::Date32);
     let given = |seconds: i64| if days_out { seconds.div_euclid(86_400).into() } else { i128::from(seconds) * result };
     let wholes = (time::has_whole(zone, 60), time::has_whole_hours(zone));
@@ -368,7 +369,7 @@ fn start_day(days: i64, unit: IntervalUnit, n: i64) -> i64 {
     match unit {
         Day => days - days.rem_euclid(n),
         // Weeks start on Mondays; day 4 (1970-01-05) was one.
-        Week if n == 1 => days - (days + 3).rem_euclid(7),
+        Week if n == 1 => days - since_monday(days),
         Week => (days - 4) - (days - 4).rem_euclid(7 * n) + 4,
         Month | Quarter => {
             let width = if unit == Month { n } else { n * 3 };
@@ -388,7 +389,7 @@ fn day_of_week(call: &Call<'_>, behind: i64) -> Result<ArrayRef> {
     let out = (0..call.rows).map(|r| {
         let days = instants.local(r, &mut offsets).0.div_euclid(86_400);
         let monday_first = modes.get(r) & 1 == 1;
-        let since = if monday_first { (days + 3).rem_euclid(7) } else { (days + 4).rem_euclid(7) };
+        let since = if monday_first { since_monday(days) } else { since_sunday(days) };
         i128::from(days - since + behind)
     });
     Ok(clamped(out.collect(), call.result))
@@ -405,7 +406,7 @@ fn last_day(call: &Call<'_>) -> Result<ArrayRef> {
             return 0;
         }
         let (y, m, _) = civil_from_days(days);
-        i128::from(days_from_civil(y, m, time::days_in_month(y, m)))
+        i128::from(days_from_civil(y, m, olly_types::text::days_in_month(y, m)))
     });
     Ok(clamped(out.collect(), call.result))
 }

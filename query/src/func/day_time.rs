@@ -156,19 +156,7 @@ pub fn convert(
 
 /// Ticks of a time type in one of a unit, where it has such.
 fn ticks_of(unit: IntervalUnit, ty: &Type) -> Option<i128> {
-    let second = 10i128.pow(u32::from(ty.scale().unwrap_or(0)));
-    let part = |of: i128| Some(second / of).filter(|n| *n > 0);
-    match unit {
-        IntervalUnit::Week => Some(604_800 * second),
-        IntervalUnit::Day => Some(86_400 * second),
-        IntervalUnit::Hour => Some(3_600 * second),
-        IntervalUnit::Minute => Some(60 * second),
-        IntervalUnit::Second => Some(second),
-        IntervalUnit::Millisecond => part(1_000),
-        IntervalUnit::Microsecond => part(1_000_000),
-        IntervalUnit::Nanosecond => part(1_000_000_000),
-        _ => None,
-    }
+    Some(unit.nanoseconds()? * ty.ticks_of_one() / 1_000_000_000).filter(|ticks| *ticks > 0)
 }
 
 /// The type of a time that an interval is added to: a Time64 gets the digits that the unit needs.

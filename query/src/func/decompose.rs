@@ -3,14 +3,12 @@
 //!
 //! Series are f32 and sums f64 where ClickHouse has them so.
 
+use super::array::lists_of;
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality};
-use crate::expr::{internal, meter};
-use arrow::array::{Array, ArrayRef, AsArray, ListArray};
-use arrow::buffer::OffsetBuffer;
-use olly_types::ty::carrier_field;
+use crate::expr::meter;
+use arrow::array::{Array, ArrayRef, AsArray};
 use olly_types::{Code, Error, Result, Type};
-use std::sync::Arc;
 
 pub const FUNCTIONS: &[Function] = &[Function {
     name: "seriesDecomposeSTL",
@@ -65,12 +63,8 @@ fn decomposed(call: &Call<'_>) -> Result<ArrayRef> {
         values.extend(both().map(|(s, t)| s + t));
         lengths.extend([y.len(); 4]);
     }
-    let list = |item: &Type, lengths: Vec<usize>, items: ArrayRef| -> Result<ArrayRef> {
-        let lists = ListArray::try_new(carrier_field("item", item), OffsetBuffer::from_lengths(lengths), items, None);
-        Ok(Arc::new(lists.map_err(internal)?))
-    };
-    let parts = list(&Type::Float32, lengths, array(values))?;
-    list(&Type::array(Type::Float32), vec![4; call.rows], parts)
+    let parts = lists_of(&Type::Float32, lengths, array(values))?;
+    lists_of(&Type::array(Type::Float32), vec![4; call.rows], parts)
 }
 
 fn odd(n: usize) -> usize {

@@ -211,7 +211,7 @@ fn with_digits(text: &mut Vec<u8>, digits: usize, keeps_point: bool) {
     }
 }
 
-/// The float's exact value with so many digits; a half goes away from zero.
+/// [`write_fixed`] of any float.
 fn float_text(v: f64, digits: usize, out: &mut Vec<u8>) -> Result<()> {
     /// From where on ClickHouse writes none.
     const MOST: f64 = 1e60;
@@ -222,18 +222,31 @@ fn float_text(v: f64, digits: usize, out: &mut Vec<u8>) -> Result<()> {
     if v.abs() >= MOST {
         return Err(Error::new(Code::CannotPrintFloat, format!("Error processing number: {v:e}")));
     }
-    // Only a number without binary digits further behind the point lies in the middle of two texts.
-    let exact = v * 2f64.powi(digits as i32 + 1);
-    if exact.fract() != 0.0 || exact % 2.0 == 0.0 {
-        out.extend(format!("{v:.digits$}").into_bytes());
-        return Ok(());
-    }
-    // The last digit is a 5 then.
-    let mut text = format!("{v:.*}", digits + 1).into_bytes();
-    text.truncate(text.len() - if digits == 0 { 2 } else { 1 });
-    raise(&mut text);
-    out.extend_from_slice(&text);
+    write_fixed(v, digits, out);
     Ok(())
+}
+
+/// A finite float's exact value with so many digits behind the point; a half goes away from zero, as in ClickHouse (1.125 is 1.13).
+pub(super) fn write_fixed(v: f64, digits: usize, out: &mut Vec<u8>) {
+    const FRACTION: u32 = f64::MANTISSA_DIGITS - 1;
+    // The float is its mantissa divided by 2 to this power.
+    let halvings = 1023 + i64::from(FRACTION) - (v.abs().to_bits() >> FRACTION) as i64;
+    if halvings <= 0 || digits > 18 {
+        // It has no more digits behind the point than halvings, so that std rounds none.
+        let mut text = format!("{v:.*}", halvings.max(0) as usize).into_bytes();
+        with_digits(&mut text, digits, digits > 0);
+        return out.extend_from_slice(&text);
+    }
+    // Below 2^113, and so nothing is left of it by 127 halvings or more, as of zero.
+    let scaled = u128::from(v.to_bits() & ((1 << FRACTION) - 1) | 1 << FRACTION) * u128::from(10u64.pow(digits as u32));
+    let rounded = ((scaled >> (halvings.min(127) - 1)) + 1) >> 1;
+    out.extend(v.is_sign_negative().then_some(b'-'));
+    let zeros = digits.saturating_sub(rounded.checked_ilog10().unwrap_or(0) as usize);
+    out.resize(out.len() + zeros, b'0');
+    olly_types::text::write_int(rounded as i128, out);
+    if digits > 0 {
+        out.insert(out.len() - digits, b'.');
+    }
 }
 
 /// Adds 1 in the last place.
@@ -250,4 +263,23 @@ fn raise(text: &mut Vec<u8>) {
     }
     let first = usize::from(text.first() == Some(&b'-'));
     text.insert(first, b'1');
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn fixed_digits_are_those_of_the_exact_text() {
+        let ties = (0..4000).map(|n| f64::from(n - 2000) / 64.0);
+        let powers = (-140..70).flat_map(|n| [1.0, 0.999_999_999_999_999_9, -1.1].map(|m| m * 2f64.powi(n)));
+        for v in ties.chain(powers).chain([-0.0, 5e-324, 0.005, 9.995]) {
+            for digits in [0, 1, 2, 5, 18, 19, 60] {
+                let (mut own, mut exact) = (b"x".to_vec(), format!("{v:.1100}").into_bytes());
+                write_fixed(v, digits, &mut own);
+                with_digits(&mut exact, digits, digits > 0);
+                assert_eq!(own[1..], exact, "{v:e} to {digits} digits");
+            }
+        }
+    }
 }

@@ -1,9 +1,9 @@
 //! Sizes and tests of experiments with two groups.
 
-use super::num::{Vals, array, illegal, int_shape, vals};
+use super::num::{Vals, illegal, int_shape, vals};
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls};
 use crate::agg::distributions::{normal_bound, not_below_normal};
-use crate::agg::groups::tuples;
+use crate::agg::hypotheses::results;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -89,11 +89,6 @@ pub const FUNCTIONS: &[Function] = &[
 
 fn named(names: &[&str]) -> Type {
     Type::Tuple(names.iter().map(|name| (Some((*name).into()), Type::Float64)).collect())
-}
-
-/// Columns of tuples of numbers.
-fn results<const N: usize>(ty: &Type, rows: &[[f64; N]]) -> Result<ArrayRef> {
-    tuples(ty, (0..N).map(|i| array(rows.iter().map(|r| r[i]).collect::<Vec<f64>>())).collect())
 }
 
 /// Numbers of which those from `constants` on are the same for all rows.

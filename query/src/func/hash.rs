@@ -1,7 +1,8 @@
 //! Hashes: of any values as ClickHouse combines them (`cityHash64(a, b)`), of texts alone (CRC, message digests), of integers.
 //! How values of each type are hashed and combined follows ClickHouse's `FunctionsHashing.h`.
 
-use super::hash_algorithms::{crc, int_hash_32, metro64, murmur, sip, wy64};
+use super::crc::{ECMA, IEEE, ONES};
+use super::hash_algorithms::{int_hash_32, metro64, murmur, sip, wy64};
 use super::hash_farm as farm;
 use super::num::*;
 use super::text::{Texts, want_string};
@@ -43,7 +44,7 @@ macro_rules! digest {
             eval: |c| {
                 fixed(c, $bytes, |s| {
                     use sha2::Digest;
-                    <$digest>::digest(s).to_vec()
+                    <$digest>::digest(s)
                 })
             },
             ..HASH
@@ -172,7 +173,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "CRC-32 with the polynomial of IEEE 802.3 and initial value 0xffffffff, as zlib has it.",
         examples: &["SELECT CRC32('a')"],
         infer: |a| bytes_type(a, "CRC32").map(|()| Type::UInt32),
-        eval: |c| crc32(c, |s| !(crc(s, 0xedb8_8320, 0xffff_ffff) as u32)),
+        eval: |c| crc32(c, |s| !(IEEE.text(ONES, s) as u32)),
         ..HASH
     },
     Function {
@@ -182,7 +183,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "CRC-32 with the polynomial of IEEE 802.3 and initial value 0.",
         examples: &["SELECT CRC32IEEE('a')"],
         infer: |a| bytes_type(a, "CRC32IEEE").map(|()| Type::UInt32),
-        eval: |c| crc32(c, |s| crc(s, 0xedb8_8320, 0) as u32),
+        eval: |c| crc32(c, |s| IEEE.text(0, s) as u32),
         ..HASH
     },
     Function {
@@ -194,7 +195,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| bytes_type(a, "CRC64").map(|()| Type::UInt64),
         eval: |c| {
             let t = Texts::of(c, 0)?;
-            Ok(array((0..c.rows).map(|r| crc(t.get(r), 0xc96c_5795_d787_0f42, 0)).collect::<Vec<u64>>()))
+            Ok(array((0..c.rows).map(|r| ECMA.text(0, t.get(r))).collect::<Vec<u64>>()))
         },
         ..HASH
     },
@@ -424,9 +425,8 @@ fn add<A: Algorithm>(algorithm: A, values: &ArrayRef, ty: &Type, out: &mut [A::W
             // ClickHouse keeps a UUID as two little-endian halves, the first half first: our bytes backwards.
             let texts = values.as_fixed_size_binary();
             for r in 0..values.len() {
-                let mut b = texts.value(r).to_vec();
-                b.reverse();
-                put(r, algorithm.bytes(&b));
+                let id = texts.value(r).first_chunk().map_or(0, |id| u128::from_be_bytes(*id));
+                put(r, algorithm.bytes(&id.to_le_bytes()));
             }
         }
         Type::FixedString(_) | Type::Ipv6 => {
@@ -551,16 +551,15 @@ fn crc32(call: &Call<'_>, f: impl Fn(&[u8]) -> u32) -> Result<ArrayRef> {
     Ok(array((0..call.rows).map(|r| f(t.get(r))).collect::<Vec<u32>>()))
 }
 
-fn fixed(call: &Call<'_>, width: usize, f: impl Fn(&[u8]) -> Vec<u8>) -> Result<ArrayRef> {
+fn fixed<B: AsRef<[u8]>>(call: &Call<'_>, width: usize, f: impl Fn(&[u8]) -> B) -> Result<ArrayRef> {
     let t = Texts::of(call, 0)?;
     fixed_array(width, (0..call.rows).map(|r| f(t.get(r))))
 }
 
 /// FixedString values of one width.
-pub(super) fn fixed_array(width: usize, values: impl ExactSizeIterator<Item = impl AsRef<[u8]>>) -> Result<ArrayRef> {
-    let rows = values.len();
-    let mut bytes: Vec<u8> = Vec::with_capacity(rows * width);
-    values.for_each(|value| bytes.extend_from_slice(value.as_ref()));
+pub(super) fn fixed_array(width: usize, values: impl Iterator<Item = impl AsRef<[u8]>>) -> Result<ArrayRef> {
+    let mut bytes: Vec<u8> = Vec::with_capacity(values.size_hint().0 * width);
+    let rows = values.inspect(|value| bytes.extend_from_slice(value.as_ref())).count();
     if bytes.len() != rows * width {
         return Err(Error::new(Code::LogicalError, "a fixed string of the wrong length"));
     }

@@ -240,40 +240,6 @@ pub fn metro64(s: &[u8]) -> u64 {
     h ^ h.rotate_right(33)
 }
 
-/// A reflected CRC of `bits` = 32 or 64 by the table of its polynomial.
-pub fn crc(s: &[u8], polynomial: u64, ones: u64) -> u64 {
-    let mut crc = ones;
-    for b in s {
-        crc ^= u64::from(*b);
-        for _ in 0..8 {
-            crc = if crc & 1 == 1 { crc >> 1 ^ polynomial } else { crc >> 1 };
-        }
-    }
-    crc
-}
-
-/// The CRC-32C of each byte value.
-const CASTAGNOLI: [u32; 256] = {
-    let mut table = [0u32; 256];
-    let mut byte = 0;
-    while byte < 256 {
-        let mut crc = byte as u32;
-        let mut bit = 0;
-        while bit < 8 {
-            crc = if crc & 1 == 1 { crc >> 1 ^ 0x82f6_3b78 } else { crc >> 1 };
-            bit += 1;
-        }
-        table[byte] = crc;
-        byte += 1;
-    }
-    table
-};
-
-/// CRC-32C from a state on, as the processor's instructions compute it: nothing is inverted.
-pub fn crc32c(state: u32, bytes: impl IntoIterator<Item = u8>) -> u32 {
-    bytes.into_iter().fold(state, |crc, b| crc >> 8 ^ CASTAGNOLI[usize::from(crc as u8 ^ b)])
-}
-
 /// wyhash (Wang Yi), final version 3, with its usual secret and seed 0.
 pub fn wy64(s: &[u8]) -> u64 {
     const SECRET: [u64; 4] =

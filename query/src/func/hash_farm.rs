@@ -1,21 +1,6 @@
 //! FarmHash 1.1 (Google, `farmhash.cc`): `Fingerprint64`, and `Hash64` as it is on machines with SSE 4.1.
 
-const K0: u64 = 0xc3a5_c85c_97cb_3127;
-pub(super) const K1: u64 = 0xb492_b66f_be98_f273;
-pub(super) const K2: u64 = 0x9ae1_6a3b_2f90_404f;
-
-/// Little-endian word at `at`; callers stay within the slice.
-fn word(s: &[u8], at: usize) -> u64 {
-    s.get(at..).and_then(|b| b.first_chunk::<8>()).map_or(0, |b| u64::from_le_bytes(*b))
-}
-
-fn half(s: &[u8], at: usize) -> u64 {
-    s.get(at..).and_then(|b| b.first_chunk::<4>()).map_or(0, |b| u64::from(u32::from_le_bytes(*b)))
-}
-
-fn shift_mix(v: u64) -> u64 {
-    v ^ v >> 47
-}
+use olly_types::cityhash::{K0, K1, K2, fetch32 as half, fetch64 as word, shift_mix, weak32 as weak};
 
 fn mix(u: u64, v: u64, mul: u64) -> u64 {
     let a = shift_mix((u ^ v).wrapping_mul(mul));
@@ -69,15 +54,6 @@ fn to64(s: &[u8]) -> u64 {
     let h = z.wrapping_add(word(s, n - 24)).wrapping_mul(mul);
     let u = e.wrapping_add(f).rotate_right(43).wrapping_add(g.rotate_right(30)).wrapping_add(h);
     mix(u, e.wrapping_add(f.wrapping_add(a).rotate_right(18)).wrapping_add(g), mul)
-}
-
-/// 32 bytes and two seeds as two words.
-fn weak(s: &[u8], at: usize, a: u64, b: u64) -> (u64, u64) {
-    let [w, x, y, z] = [0, 8, 16, 24].map(|i| word(s, at + i));
-    let a = a.wrapping_add(w);
-    let b = b.wrapping_add(a).wrapping_add(z).rotate_right(21);
-    let sum = a.wrapping_add(x).wrapping_add(y);
-    (sum.wrapping_add(z), b.wrapping_add(sum.rotate_right(44)).wrapping_add(a))
 }
 
 /// `Fingerprint` of two words.

@@ -1,7 +1,8 @@
 //! FarmHash 1.1's `Hash64` of long texts as it is on machines with SSE 4.1, whose registers are numbers of 128 bits here.
 
-use super::hash_farm::{K1, K2, hash};
+use super::hash_farm::hash;
 use Step::{Add, Shuffle, Swap, Times, Xor};
+use olly_types::cityhash::{K1, K2};
 
 /// Twelve registers of state, and [`IN`].
 type Registers = [u128; 13];

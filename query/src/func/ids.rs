@@ -4,10 +4,9 @@ use super::num::*;
 use super::other::generator;
 use super::text::{Texts, build, of_string};
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls};
-use crate::expr::metered::array_of;
 use arrow::array::{ArrayRef, AsArray};
 use olly_types::text::{uuid_from_halves, uuid_to_halves};
-use olly_types::{Result, Type, Value};
+use olly_types::{Result, Type};
 use parking_lot::Mutex;
 use rand::Rng;
 use rand::rngs::StdRng;
@@ -128,9 +127,8 @@ pub const FUNCTIONS: &[Function] = &[
     },
 ];
 
-fn uuids(halves: impl Iterator<Item = (u64, u64)>) -> Result<ArrayRef> {
-    let values: Vec<Value> = halves.map(|(high, low)| Value::bytes(uuid_from_halves(high, low))).collect();
-    array_of(&values, &Type::Uuid)
+pub(super) fn uuids(halves: impl Iterator<Item = (u64, u64)>) -> Result<ArrayRef> {
+    super::hash::fixed_array(16, halves.map(|(high, low)| uuid_from_halves(high, low)))
 }
 
 /// Bits of the counter in a UUID of version 7.

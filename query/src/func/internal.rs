@@ -6,6 +6,7 @@ use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::metered;
 use arrow::array::{Array, ArrayRef, AsArray, Float64Array, Int64Array, ListArray, MapArray, StructArray, UInt64Array};
 use arrow::datatypes::{DataType, Float32Type, Float64Type, UInt64Type};
+use olly_types::views::with_nulls;
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -283,8 +284,7 @@ fn from_rows(c: &Call<'_>) -> Result<ArrayRef> {
 fn default(c: &Call<'_>) -> Result<ArrayRef> {
     let array = c.array(0)?;
     if array.null_count() == 0 && array.logical_null_count() == 0 {
-        let data = array.to_data().into_builder().nulls(None).build().map_err(crate::expr::internal)?;
-        return Ok(arrow::array::make_array(data));
+        return with_nulls(&array, None);
     }
     if let Type::LowCardinality(inner) = c.result {
         let plain = metered::cast(&array, &inner.carrier()).map_err(crate::expr::internal)?;
@@ -299,8 +299,7 @@ fn fill(array: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
     let both: Vec<&dyn Array> = vec![array.as_ref(), default.as_ref()];
     let picks: Vec<(usize, usize)> = (0..array.len()).map(|i| if array.is_null(i) { (1, 0) } else { (0, i) }).collect();
     let out = metered::interleave(&both, &picks).map_err(crate::expr::internal)?;
-    let data = out.to_data().into_builder().nulls(None).build().map_err(crate::expr::internal)?;
-    Ok(arrow::array::make_array(data))
+    with_nulls(&out, None)
 }
 
 fn floats(array: &ArrayRef) -> Result<Float64Array> {

@@ -67,21 +67,7 @@ pub(super) fn sum(call: &Call<'_>, sign: i8) -> Result<ArrayRef> {
 
 /// Nanoseconds of a unit, as far as ClickHouse counts one unit in another: a month has four weeks.
 pub(super) fn nanoseconds(unit: IntervalUnit) -> i128 {
-    use IntervalUnit::*;
-    let (n, smaller) = match unit {
-        Nanosecond => return 1,
-        Microsecond => (1000, Nanosecond),
-        Millisecond => (1000, Microsecond),
-        Second => (1000, Millisecond),
-        Minute => (60, Second),
-        Hour => (60, Minute),
-        Day => (24, Hour),
-        Week => (7, Day),
-        Month => (4, Week),
-        Quarter => (3, Month),
-        Year => (4, Quarter),
-    };
-    n * nanoseconds(smaller)
+    unit.nanoseconds().unwrap_or_else(|| unit.months().unwrap_or(1) * 4 * nanoseconds(IntervalUnit::Week))
 }
 
 /// Intervals counted in another unit, towards zero.

@@ -122,12 +122,8 @@ fn format(call: &Call<'_>) -> Result<ArrayRef> {
             match *item {
                 Item::Byte(b) => out.push(b),
                 Item::Field(b'z', _) => out.extend_from_slice(zone.name().as_bytes()),
-                Item::Field(b'S', count) => {
-                    // No more than nine digits, whatever the format says.
-                    let fraction = if digits == 0 { String::new() } else { format!("{:0digits$}", m.ticks) };
-                    let filled = fraction.bytes().chain(std::iter::repeat(b'0'));
-                    out.extend(filled.take(count.min(9)));
-                }
+                // No more than nine digits, whatever the format says.
+                Item::Field(b'S', count) => m.fraction(digits, count.min(9), out),
                 Item::Field(letter, count) => write(&m, letter, count, out),
             }
         }
@@ -167,9 +163,9 @@ fn write(m: &Moment, letter: u8, count: usize, out: &mut Vec<u8>) {
         b'm' => m.time / 60 % 60,
         _ => m.time % 60,
     };
-    let text = number.to_string();
-    (text.len()..count).for_each(|_| out.push(b'0'));
-    out.extend_from_slice(text.as_bytes());
+    let start = out.len();
+    olly_types::text::write_int(number.into(), out);
+    out.splice(start..start, std::iter::repeat_n(b'0', count.saturating_sub(out.len() - start)));
 }
 
 /// Reads what a run of a letter stands for; None where the text has something else there.

@@ -5,6 +5,7 @@ use super::long_double::shifted;
 use super::num::*;
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
+use arrow::array::ArrayRef;
 use olly_types::text::Cursor;
 use olly_types::text::read_float;
 use olly_types::{Code, Error, Result, Type};
@@ -48,16 +49,12 @@ pub const FUNCTIONS: &[Function] = &[
         "visitParamExtractString",
         "The member as a text, empty where it is none.",
         Type::String,
-        |c| {
-            let found = rows(c, |v| v.and_then(text).unwrap_or_default())?;
-            super::text::slices(c.rows, |r| found.get(r).map_or(&[][..], Vec::as_slice))
-        }
+        |c| members(c, text)
     ),
     simple!("simpleJSONExtractRaw", "visitParamExtractRaw", "The member as it stands.", Type::String, |c| {
-        let found = rows(c, |v| v.map(raw).unwrap_or_default())?;
-        build(c.rows, |r, out| {
-            out.extend_from_slice(found.get(r).map_or(&[][..], Vec::as_slice));
-            Ok(())
+        members(c, |s, out| {
+            out.extend_from_slice(raw(s));
+            Some(())
         })
     }),
 ];
@@ -73,21 +70,41 @@ fn texts(args: &[Arg], name: &str) -> Result<()> {
     }
 }
 
-/// `f` of what follows `"name":` in each row.
-fn rows<T>(call: &Call<'_>, f: impl Fn(Option<&[u8]>) -> T) -> Result<Vec<T>> {
-    let json = Texts::of(call, 0)?;
-    let names = Texts::of(call, 1)?;
-    if call.rows == 0 && !names.is_const() {
-        return Ok(Vec::new());
+/// The texts of a call, and what is sought in them.
+struct Members {
+    json: Texts,
+    name: memchr::memmem::Finder<'static>,
+}
+
+impl Members {
+    fn of(call: &Call<'_>) -> Result<Members> {
+        let names = Texts::of(call, 1)?;
+        let name = if call.rows == 0 && !names.is_const() { &[] } else { names.get(0) };
+        let name = memchr::memmem::Finder::new(&[b"\"", name, b"\":"].concat()).into_owned();
+        Ok(Members { json: Texts::of(call, 0)?, name })
     }
-    let needle = [b"\"", names.get(0), b"\":"].concat();
-    let finder = memchr::memmem::Finder::new(&needle);
-    Ok((0..call.rows)
-        .map(|r| {
-            let s = json.get(r);
-            f(finder.find(s).and_then(|at| s.get(at + needle.len()..)))
-        })
-        .collect())
+    /// What follows `"name":` in a row.
+    fn get(&self, row: usize) -> Option<&[u8]> {
+        let s = self.json.get(row);
+        s.get(self.name.find(s)? + self.name.needle().len()..)
+    }
+}
+
+fn rows<T>(call: &Call<'_>, f: impl Fn(Option<&[u8]>) -> T) -> Result<Vec<T>> {
+    let members = Members::of(call)?;
+    Ok((0..call.rows).map(|row| f(members.get(row))).collect())
+}
+
+/// The text that `write` makes of each row's member; an empty one where there is none, or it fails.
+fn members(call: &Call<'_>, write: impl Fn(&[u8], &mut Vec<u8>) -> Option<()>) -> Result<ArrayRef> {
+    let members = Members::of(call)?;
+    build(call.rows, |row, out| {
+        let start = out.len();
+        if members.get(row).and_then(|member| write(member, out)).is_none() {
+            out.truncate(start);
+        }
+        Ok(())
+    })
 }
 
 /// Numbers may stand in quotes.
@@ -144,19 +161,18 @@ fn sign(s: &[u8]) -> (bool, &[u8]) {
 fn digits(s: &[u8]) -> (&[u8], &[u8]) {
     s.split_at(s.iter().take_while(|b| b.is_ascii_digit()).count())
 }
-/// The content of a quoted text; nothing where it does not end. Wrong escapes are read as ClickHouse reads them.
-fn text(s: &[u8]) -> Option<Vec<u8>> {
+/// Appends the content of a quoted text; None where it does not end. Wrong escapes are read as ClickHouse reads them.
+fn text(s: &[u8], out: &mut Vec<u8>) -> Option<()> {
     if s.first() != Some(&b'"') {
         return None;
     }
-    let mut out = Vec::new();
     let mut i = 1;
     let unit = |at: usize| Some(olly_types::text::unchecked_hex(s.get(at..at + 4)?) & 0xffff);
     loop {
         let b = *s.get(i)?;
         i += 1;
         match b {
-            b'"' => return Some(out),
+            b'"' => return Some(()),
             b'\\' => {
                 let escape = *s.get(i)?;
                 i += 1;
@@ -183,10 +199,7 @@ fn text(s: &[u8]) -> Option<Vec<u8>> {
                             }
                             code = 0x1_0000 + ((code - 0xd800) << 10) + (low - 0xdc00);
                         }
-                        match char::from_u32(code) {
-                            Some(letter) => out.extend_from_slice(letter.encode_utf8(&mut [0; 4]).as_bytes()),
-                            None => out.extend([0xed, 0x80 | (code >> 6 & 63) as u8, 0x80 | (code & 63) as u8]),
-                        }
+                        olly_types::text::push_code(code, out);
                     }
                     other => out.push(other),
                 }
@@ -196,7 +209,7 @@ fn text(s: &[u8]) -> Option<Vec<u8>> {
     }
 }
 /// Up to the comma or bracket that ends the member.
-fn raw(s: &[u8]) -> Vec<u8> {
+fn raw(s: &[u8]) -> &[u8] {
     let mut open = Vec::new();
     let mut quoted = false;
     for (i, b) in s.iter().enumerate() {
@@ -208,9 +221,9 @@ fn raw(s: &[u8]) -> Vec<u8> {
             _ if open.last() == Some(b) => drop(open.pop()),
             b'{' => open.push(b'}'),
             b'[' => open.push(b']'),
-            b',' | b'}' if open.is_empty() => return s.get(..i).unwrap_or(s).to_vec(),
+            b',' | b'}' if open.is_empty() => return s.get(..i).unwrap_or(s),
             _ => {}
         }
     }
-    Vec::new()
+    &[]
 }

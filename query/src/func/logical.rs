@@ -2,7 +2,7 @@
 
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, BooleanArray, UInt8Array};
 use arrow::buffer::{BooleanBuffer, Buffer};
 use arrow::compute::kernels::boolean;
@@ -92,6 +92,15 @@ pub(crate) fn truth(array: &ArrayRef) -> Result<BooleanArray> {
         _ => natives::<u64>(array)?.into_iter().map(|v| v != 0).collect(),
     };
     Ok(BooleanArray::new(values, array.nulls().cloned()))
+}
+
+/// The rows that meet a condition: its [`truth`], where NULL is false.
+pub(crate) fn meeting(condition: &ArrayRef) -> Result<BooleanArray> {
+    if let arrow::datatypes::DataType::Dictionary(_, plain) = condition.data_type() {
+        return meeting(&metered::cast(condition, plain).map_err(internal)?);
+    }
+    let (yes, known) = truth(condition)?.into_parts();
+    Ok(BooleanArray::new(known.map_or_else(|| yes.clone(), |known| &yes & known.inner()), None))
 }
 
 /// Which bytes are not zero, eight at a time: each condition of a query comes by here.

@@ -236,9 +236,7 @@ fn conditions(call: &Call<'_>) -> Result<(MapArray, BooleanArray)> {
         return Err(illegal(&ty, "a condition over a map"));
     }
     let out = coerce(&out, &ty, &plain(&ty))?;
-    let truth = super::logical::truth(&out)?;
-    let plain: BooleanArray = truth.iter().map(|t| Some(t == Some(true))).collect();
-    Ok((map, plain))
+    Ok((map, super::meeting(&out)?))
 }
 
 fn folded(call: &Call<'_>, f: impl Fn(&[bool]) -> bool) -> Result<ArrayRef> {

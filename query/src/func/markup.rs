@@ -3,6 +3,7 @@
 use super::text::{Texts, build, of_string};
 use super::{FUNCTION, Family, Function};
 use olly_types::Type;
+use olly_types::text::push_code;
 use std::collections::HashMap;
 use std::sync::OnceLock;
 
@@ -116,14 +117,6 @@ fn code_point(digits: &[u8]) -> Option<u32> {
     }
     let number = u32::from_str_radix(std::str::from_utf8(digits).ok()?, radix).ok()?;
     (number <= 0x10_ffff).then_some(number)
-}
-
-/// The number as UTF-8 has it; halves of surrogates, which are no characters, in the same way.
-fn push_code(n: u32, out: &mut Vec<u8>) {
-    match char::from_u32(n) {
-        Some(c) => out.extend_from_slice(c.encode_utf8(&mut [0; 4]).as_bytes()),
-        None => out.extend([0xe0 | (n >> 12) as u8, 0x80 | (n >> 6 & 63) as u8, 0x80 | (n & 63) as u8]),
-    }
 }
 
 fn is_space(b: u8) -> bool {

@@ -61,6 +61,7 @@ mod conversion;
 mod conversion_cast;
 mod conversion_default;
 mod conversion_time;
+pub(crate) mod crc;
 mod curves;
 mod date_change;
 mod date_part;
@@ -199,8 +200,9 @@ pub(crate) use column_kind::pretty_type;
 pub(crate) use column_shape::column_name;
 pub(crate) use datetime::{no_constant_text, unit_named};
 pub(crate) use geo_shapes::of_geometries;
-pub(crate) use logical::truth;
+pub(crate) use logical::{meeting, truth};
 pub(crate) use pairs::have_other_units;
+pub(crate) use search::like_regex;
 
 use crate::expr::{Expr, LambdaFn};
 use arrow::array::ArrayRef;

@@ -2,6 +2,8 @@
 
 use super::text::padded;
 use crate::time::{Instants, Offsets};
+use crate::time::{since_monday, since_sunday};
+use olly_types::text::write_int;
 use olly_types::text::{civil_from_days, days_from_civil};
 
 pub(super) const MONTHS: [&str; 12] = [
@@ -53,6 +55,12 @@ impl Moment {
         };
         Moment { year, month, day, days, time: local.rem_euclid(86_400), utc, offset: local - utc, ticks }
     }
+    /// The fraction of its second, which has so many `digits`, cut or filled to those that are `shown`.
+    pub(super) fn fraction(&self, digits: usize, shown: usize, out: &mut Vec<u8>) {
+        let start = out.len();
+        padded(self.ticks, digits, out);
+        out.resize(start + shown, b'0');
+    }
     /// The second without its fraction, which is cut off towards 1970: before it, of the second that follows.
     pub(super) fn whole(self, offsets: &mut Offsets) -> Moment {
         if self.utc >= 0 || self.ticks == 0 {
@@ -67,7 +75,7 @@ impl Moment {
     }
     /// Monday is 0.
     pub(super) fn weekday(&self) -> usize {
-        (self.days + 3).rem_euclid(7) as usize
+        since_monday(self.days) as usize
     }
     pub(super) fn day_of_year(&self) -> i64 {
         self.days - days_from_civil(self.year, 1, 1) + 1
@@ -94,8 +102,11 @@ impl Moment {
             Month => padded(self.month, 2, out),
             Century => padded(self.year / 100, 2, out),
             Day => padded(self.day, 2, out),
-            DayBare => out.extend(self.day.to_string().into_bytes()),
-            DaySpaced => out.extend(format!("{:2}", self.day).into_bytes()),
+            DayBare => write_int(self.day.into(), out),
+            DaySpaced => {
+                out.extend((self.day < 10).then_some(b' '));
+                write_int(self.day.into(), out);
+            }
             IsoYearShort => padded(iso_week(self.days).0 % 100, 2, out),
             IsoYear => padded(iso_week(self.days).0, 4, out),
             IsoWeek => padded(iso_week(self.days).1, 2, out),
@@ -105,9 +116,9 @@ impl Moment {
             Second => padded(self.time % 60, 2, out),
             DayOfYear => padded(self.day_of_year(), 3, out),
             HalfDay => out.extend_from_slice(if hour < 12 { b"AM" } else { b"PM" }),
-            Quarter => out.extend(((self.month - 1) / 3 + 1).to_string().into_bytes()),
-            WeekdayFromMonday => out.extend((self.weekday() + 1).to_string().into_bytes()),
-            WeekdayFromSunday => out.extend(((self.weekday() + 1) % 7).to_string().into_bytes()),
+            Quarter => write_int(((self.month - 1) / 3 + 1).into(), out),
+            WeekdayFromMonday => out.push(b'1' + self.weekday() as u8),
+            WeekdayFromSunday => out.push(b'0' + since_sunday(self.days) as u8),
             YearShort => padded(self.year % 100, 2, out),
             Year => padded(self.year, 4, out),
             Offset => {
@@ -128,7 +139,7 @@ impl Moment {
                     Number::Minute => self.time / 60 % 60,
                     Number::Second => self.time % 60,
                 };
-                out.extend(n.to_string().into_bytes());
+                write_int(n.into(), out);
             }
         }
     }
@@ -178,7 +189,7 @@ pub(super) enum Piece {
 
 /// ISO 8601 year and week.
 pub(super) fn iso_week(days: i64) -> (i64, i64) {
-    let thursday = days - (days + 3).rem_euclid(7) + 3;
+    let thursday = days - since_monday(days) + 3;
     let year = civil_from_days(thursday).0;
     // The first days of the year 0 are of its own to ClickHouse.
     (year.max(0), (thursday - days_from_civil(year, 1, 1)) / 7 + 1)

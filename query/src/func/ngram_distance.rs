@@ -4,7 +4,7 @@
 //! ones may count as one; letters of either case are made equal by single bits of their bytes.
 
 use super::character_steps::{Windows, end_of};
-use super::hash_algorithms::crc32c;
+use super::crc::{CASTAGNOLI, ONES};
 use super::num::{array, illegal};
 use super::text::Texts;
 use super::{Arg, Call, FUNCTION, Family, Function};
@@ -79,12 +79,12 @@ impl Grams {
                 let first = end_of(s, w.start);
                 let second = end_of(s, first);
                 let [a, b, c] = [w.start..first, first..second, second..w.end].map(|r| self.character(s, r));
-                crc32c(c, b.to_le_bytes().into_iter().chain(a.to_le_bytes())) as u16
+                CASTAGNOLI.word(c.into(), u64::from(a) << 32 | u64::from(b)) as u16
             }));
         } else {
-            out.extend(s.windows(4).map(|gram| {
-                let bytes = gram.iter().map(|b| if self.any_case { b.to_ascii_lowercase() } else { *b });
-                crc32c(u32::MAX, bytes.chain([0; 4])) as u16
+            out.extend(s.array_windows().map(|gram: &[u8; 4]| {
+                let gram = if self.any_case { gram.map(|b| b.to_ascii_lowercase()) } else { *gram };
+                CASTAGNOLI.word(ONES, u32::from_le_bytes(gram).into()) as u16
             }));
         }
     }

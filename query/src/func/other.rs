@@ -3,7 +3,6 @@
 use super::num::*;
 use super::text::build;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::metered;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 use rand::rngs::StdRng;
@@ -275,14 +274,7 @@ where
 
 fn uuids(call: &Call<'_>) -> Result<ArrayRef> {
     let mut rng = generator(call);
-    let values: Vec<Value> = (0..call.rows)
-        .map(|_| {
-            let id = uuid::Builder::from_random_bytes(rng.random()).into_uuid();
-            let (high, low) = id.as_u64_pair();
-            Value::bytes(olly_types::text::uuid_from_halves(high, low))
-        })
-        .collect();
-    metered::array_of(&values, &Type::Uuid)
+    super::ids::uuids((0..call.rows).map(|_| uuid::Builder::from_random_bytes(rng.random()).into_uuid().as_u64_pair()))
 }
 
 fn throw_if(call: &Call<'_>) -> Result<ArrayRef> {
@@ -344,10 +336,11 @@ fn write_readable(mut v: f64, digits: usize, base: f64, units: &[&str], space: &
         v /= base;
         unit += 1;
     }
-    // More digits than that are no longer written out.
-    match v.abs() >= 1e60 {
-        true => olly_types::text::write_float64(v, out),
-        false => out.extend_from_slice(super::text_format::decimals(v, digits).as_bytes()),
+    match v {
+        _ if v.is_nan() => out.extend_from_slice(b"nan"),
+        // More digits than that are no longer written out.
+        _ if v.abs() >= 1e60 => olly_types::text::write_float64(v, out),
+        _ => super::digits::write_fixed(v, digits, out),
     }
     out.extend_from_slice(space.as_bytes());
     out.extend_from_slice(units[unit].as_bytes());

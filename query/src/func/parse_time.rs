@@ -236,7 +236,7 @@ fn evaluate(call: &Call<'_>, name: &str, on_error: OnError) -> Result<ArrayRef> 
     };
     let ty = call.result.base();
     let zone = Zone::load(ty.time_zone().unwrap_or("UTC"))?;
-    let per_second = 10i64.pow(u32::from(ty.scale().unwrap_or(0)));
+    let per_second = ty.ticks_of_one() as i64;
     let texts = Texts::of(call, 0)?;
     let nulls = call.array(0)?.logical_nulls();
     let mut times = Vec::with_capacity(call.rows);

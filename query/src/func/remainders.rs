@@ -5,10 +5,10 @@ use super::arithmetic::{
 };
 use super::num::{Native, Vals, array, illegal_pair, int_of, int_shape, try_zip, vals, wide_vals, zip};
 use super::{Arg, Call, FUNCTION, Family, Function, wide};
-use crate::expr::internal;
 use crate::with_native;
 use arrow::array::ArrayRef;
 use arrow::buffer::NullBuffer;
+use olly_types::views::with_nulls;
 use olly_types::{Result, Type};
 
 const BASE: Function = Function { family: Family::Arithmetic, arity: (2, 2), ..FUNCTION };
@@ -81,8 +81,7 @@ fn legacy(call: &Call<'_>) -> Result<ArrayRef> {
 fn or_null<T: Native>(values: Vec<Option<T>>) -> Result<ArrayRef> {
     let valid = NullBuffer::from(values.iter().map(Option::is_some).collect::<Vec<bool>>());
     let plain = array(values.into_iter().map(Option::unwrap_or_default).collect::<Vec<T>>());
-    let data = arrow::array::Array::to_data(&plain).into_builder().nulls(Some(valid)).build().map_err(internal)?;
-    Ok(arrow::array::make_array(data))
+    with_nulls(&plain, Some(valid))
 }
 
 fn positive_or_null(call: &Call<'_>) -> Result<ArrayRef> {

@@ -294,7 +294,7 @@ fn compile_test(pattern: &[u8], any_case: bool) -> Result<Regex> {
 
 /// A LIKE pattern as a regular expression, as ClickHouse makes it: what `%` at an end stands for may be no UTF-8, for it is no part of
 /// the expression; between others it stands for characters.
-pub(super) fn like_regex(pattern: &[u8], any_case: bool) -> Result<Regex> {
+pub(crate) fn like_regex(pattern: &[u8], any_case: bool) -> Result<Regex> {
     if any_case && !pattern.is_ascii() && is_never_found(pattern) {
         return regex_in("$.", true, false);
     }

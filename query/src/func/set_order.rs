@@ -3,6 +3,7 @@
 //!
 //! What the hashes are of: numbers, days and seconds of their bits, texts of their bytes, other values of ClickHouse's binary form of them.
 
+use super::crc::{CASTAGNOLI, ONES};
 use super::hash_algorithms::murmur_mix;
 use super::num::natives;
 use super::wide::numbers;
@@ -13,7 +14,6 @@ use olly_types::cityhash::combine;
 use olly_types::ty::Wide;
 use olly_types::value::value_at;
 use olly_types::{Error, Result, Type, Value};
-use std::ops::Range;
 
 /// More groups, or distinct values of a group, do not get that order: anybody can choose values with one hash.
 pub(crate) const MOST: usize = 10_000;
@@ -120,6 +120,8 @@ pub(crate) struct SetMembers {
     hashes: Vec<Option<u64>>,
     /// Of a new table. None: it has a place for each value of a byte, which is its hash.
     places: Option<usize>,
+    /// Serves one set after the other.
+    table: Table,
 }
 
 impl SetMembers {
@@ -129,22 +131,24 @@ impl SetMembers {
         let numbers = |hash: fn(u64) -> Option<u64>| bits(items).map(|all| all.into_iter().map(hash).collect());
         let (hashes, places) = match ty {
             _ if is_integer && width(ty) == Some(1) => (numbers(Some)?, None),
-            _ if is_integer => (numbers(|n| (n != 0).then(|| crc32c(u32::MAX, &n.to_le_bytes()).into()))?, Some(16)),
+            _ if is_integer => (numbers(|n| (n != 0).then(|| CASTAGNOLI.word(ONES, n)))?, Some(16)),
             Type::Float32 | Type::Float64 | Type::Ipv4 => (numbers(of_number)?, Some(16)),
             _ => (hashes_of_bytes(items, ty)?, Some(if ty.is_wide_integer() { 16 } else { 8 })),
         };
-        Ok(SetMembers { hashes, places })
+        Ok(SetMembers { hashes, places, table: Table::new(8) })
     }
 
-    /// Those of one set, which came in this order, in that of its table; counted from its first.
-    pub fn order(&self, set: Range<usize>) -> Result<Vec<u32>> {
-        let hashes = &self.hashes[set];
-        if let Some(places) = self.places {
-            return in_table_order(hashes.iter().copied(), places);
-        }
-        let mut order: Vec<u32> = (0..hashes.len() as u32).collect();
-        order.sort_unstable_by_key(|i| hashes[*i as usize]);
-        Ok(order)
+    /// Puts the numbers of one set's members, which stand as these came, into the order of its table.
+    pub fn arrange(&mut self, set: &mut [u32]) -> Result<()> {
+        let SetMembers { hashes, places, table } = self;
+        let Some(places) = places else {
+            set.sort_unstable_by_key(|member| hashes[*member as usize]);
+            return Ok(());
+        };
+        table.begin_anew(*places);
+        set.iter().try_for_each(|member| table.add(*member, hashes[*member as usize]))?;
+        set.iter_mut().zip(table.members()).for_each(|(to, member)| *to = member);
+        Ok(())
     }
 }
 
@@ -239,28 +243,8 @@ pub(crate) fn text_hash(text: &[u8]) -> u64 {
     let Some((_, last)) = text.split_last_chunk::<8>() else {
         return olly_types::cityhash::city_hash_64(text) & 0xffff_ffff;
     };
-    let whole = (text.len() - 1) / 8;
-    let first = text.chunks(8).take(whole.max(1)).fold(u32::MAX, crc32c);
-    u64::from(crc32c(first, last))
-}
-
-/// CRC-32C goes on over some bytes, as the processor's instruction does it: nothing is inverted.
-pub(crate) fn crc32c(state: u32, bytes: &[u8]) -> u32 {
-    const TABLE: [u32; 256] = {
-        let mut table = [0u32; 256];
-        let mut i = 0;
-        while i < 256 {
-            let (mut crc, mut bit) = (i as u32, 0);
-            while bit < 8 {
-                crc = if crc & 1 == 1 { (crc >> 1) ^ 0x82F6_3B78 } else { crc >> 1 };
-                bit += 1;
-            }
-            table[i] = crc;
-            i += 1;
-        }
-        table
-    };
-    bytes.iter().fold(state, |crc, b| (crc >> 8) ^ TABLE[((crc ^ u32::from(*b)) & 0xff) as usize])
+    let first = &text[..((text.len() - 1) / 8).max(1) * 8];
+    CASTAGNOLI.word(CASTAGNOLI.text(ONES, first), u64::from_le_bytes(*last))
 }
 
 /// From so many places on a table doubles.
@@ -285,6 +269,16 @@ impl Table {
     /// One that doubles from the start.
     pub fn doubling(places: usize) -> Table {
         Table { growth: 2, ..Table::new(places) }
+    }
+    /// Makes it as a new one, in the memory that it has.
+    fn begin_anew(&mut self, places: usize) {
+        self.places.clear();
+        self.places.resize(places, (FREE, 0));
+        (self.zero, self.len) = (None, 0);
+    }
+    /// The members in the table's order.
+    fn members(&self) -> impl Iterator<Item = u32> {
+        self.zero.into_iter().chain(self.places.iter().map(|(member, _)| *member).filter(|member| *member != FREE))
     }
     /// The place of a member, or the free one where it belongs.
     fn find(&self, hash: u32, is_it: impl Fn(u32) -> bool) -> usize {

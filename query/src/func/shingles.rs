@@ -4,7 +4,7 @@
 //! four bytes; letters of either case are made equal by setting the bit in which they differ.
 
 use super::character_steps::Windows;
-use super::hash_algorithms::crc32c;
+use super::crc::{CASTAGNOLI, ONES};
 use super::num::array;
 use super::search::is_token;
 use super::text::Texts;
@@ -187,7 +187,7 @@ impl Shingles {
         let bit = if self.any_case { 0x20 } else { 0 };
         let mut bytes = parts.flatten().map(|b| b | bit).peekable();
         // Of nothing the state as it began, in 64 bits.
-        if bytes.peek().is_none() { u64::MAX } else { u64::from(crc32c(u32::MAX, bytes)) }
+        if bytes.peek().is_none() { u64::MAX } else { CASTAGNOLI.each(ONES, bytes) }
     }
 
     /// `f` of each shingle's hash and place.

@@ -5,7 +5,7 @@
 
 use super::array::lists as lists_of;
 use super::character_steps::Windows;
-use super::hash_algorithms::crc32c;
+use super::crc::CASTAGNOLI;
 use super::num::array;
 use super::text::Texts;
 use super::text_lists::lists;
@@ -152,17 +152,13 @@ impl Sizes {
 
 /// ClickHouse's `updateWeakHash32` from 0 on.
 fn hash(s: &[u8]) -> u32 {
-    let words = s.chunks_exact(8);
-    let rest = words.remainder();
-    let state = crc32c(0, words.flatten().copied());
+    let (words, rest) = s.split_at(s.len() / 8 * 8);
+    let state = CASTAGNOLI.text(0, words);
     if rest.is_empty() && !s.is_empty() {
-        return state;
+        return state as u32;
     }
-    let length = rest.len() as u8;
-    let zeroes = std::iter::repeat_n(0, 7 - rest.len());
-    if s.len() < 8 {
-        crc32c(state, rest.iter().copied().chain(zeroes).chain([length]))
-    } else {
-        crc32c(state, [length].into_iter().chain(zeroes).chain(rest.iter().copied()))
-    }
+    let (length, bytes) = (rest.len() as u64, rest.iter().rev().fold(0, |word, byte| word << 8 | u64::from(*byte)));
+    // Alone the rest stands before its length, else at the end of the word that begins with it.
+    let last = if words.is_empty() { bytes | length << 56 } else { length | bytes << (64 - 8 * length) };
+    CASTAGNOLI.word(state, last) as u32
 }

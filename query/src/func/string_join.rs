@@ -4,6 +4,7 @@ use super::composed::{evaluate, type_of};
 use super::text::{Texts, append, ask, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::bind::call_named;
+use crate::expr::meter;
 use arrow::array::{ArrayRef, AsArray, BinaryViewArray};
 use olly_types::{Code, Error, Result, Type};
 
@@ -83,20 +84,20 @@ fn joining(types: &[Type]) -> Option<&'static str> {
 pub(super) fn as_texts(call: &Call<'_>, from: usize) -> Result<Vec<ArrayRef>> {
     let options =
         olly_types::text::TextOptions { shown: Default::default(), ..super::cast::text_options(call.context)? };
-    (from..call.args.len())
-        .map(|i| match &call.types[i] {
-            Type::String => call.array(i),
-            // All its bytes, the zero bytes at the end too.
-            Type::FixedString(_) if call.args.len() > 1 => {
-                super::coerce::coerce_bytes(&call.array(i)?, &call.types[i], &Type::String)
-            }
-            // Alone it is what toString gives.
-            ty if call.args.len() == 1 => {
-                olly_types::text::to_text(&call.array(i)?, ty, &super::cast::string_options(ty, call.context)?)
-            }
-            ty => olly_types::text::to_text(&call.array(i)?, ty, &options),
-        })
-        .collect()
+    let text = |i: usize| match &call.types[i] {
+        Type::String => call.array(i),
+        // All its bytes, the zero bytes at the end too.
+        Type::FixedString(_) if call.args.len() > 1 => {
+            super::coerce::coerce_bytes(&call.array(i)?, &call.types[i], &Type::String)
+        }
+        // Alone it is what toString gives.
+        ty if call.args.len() == 1 => {
+            olly_types::text::to_text(&call.array(i)?, ty, &super::cast::string_options(ty, call.context)?)
+        }
+        ty => olly_types::text::to_text(&call.array(i)?, ty, &options),
+    };
+    // The texts before it count.
+    (from..call.args.len()).map(|i| meter::tick().and_then(|()| text(i))).collect()
 }
 
 fn concat(call: &Call<'_>) -> Result<ArrayRef> {

@@ -5,23 +5,6 @@ use super::text::{ask, build};
 use arrow::array::{ArrayRef, AsArray};
 use olly_types::{Code, Error, Result, Value};
 
-/// A number with so many decimals; a tie goes away from zero, as in ClickHouse (1.125 is 1.13).
-pub(super) fn decimals(v: f64, digits: usize) -> String {
-    if v.is_nan() {
-        return "nan".to_string();
-    }
-    if (v * 2f64.powi(digits as i32)).fract().abs() != 0.5 {
-        return format!("{v:.digits$}");
-    }
-    // A tie has just one more digit. Unless that is the only one, a 2 or a 7 stands before it, so that nothing is carried.
-    let exact = format!("{v:.0$}", digits + 1);
-    match (exact.strip_suffix("25"), exact.strip_suffix("75")) {
-        (Some(start), _) => format!("{start}3"),
-        (_, Some(start)) => format!("{start}8"),
-        _ => format!("{:.0}", v.round()),
-    }
-}
-
 /// The shortest digits of a float, without an exponent. Of two that are equally near, as beside many values of Float32, ClickHouse takes
 /// the even one, and std the upper one.
 pub(super) fn shortest_digits(v: f64) -> String {

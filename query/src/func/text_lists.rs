@@ -1,12 +1,11 @@
 //! Lists of strings as results: parts of a text, one list per row.
 
 use super::Call;
+use super::array::lists_of;
 use super::num::vals;
 use super::text::{LONG, Texts};
 use crate::expr::meter;
-use arrow::array::{ArrayRef, ListArray};
-use arrow::buffer::OffsetBuffer;
-use olly_types::ty::carrier_field;
+use arrow::array::ArrayRef;
 use olly_types::views::TextColumn;
 use olly_types::{Result, Type};
 use std::sync::Arc;
@@ -143,8 +142,5 @@ pub fn lists(call: &Call<'_>, i: usize, mut f: impl FnMut(&[u8], &mut Parts)) ->
 }
 
 pub fn string_lists(lengths: Vec<usize>, items: ArrayRef) -> Result<ArrayRef> {
-    let field = carrier_field("item", &Type::String);
-    Ok(Arc::new(
-        ListArray::try_new(field, OffsetBuffer::from_lengths(lengths), items, None).map_err(crate::expr::internal)?,
-    ))
+    lists_of(&Type::String, lengths, items)
 }

@@ -1,5 +1,6 @@
 //! Parts of texts beyond `string.rs`: characters by position, words, groups of regular expressions, `format`, `translate`.
 
+use super::array::lists_of;
 use super::character_steps::{count, end_of, part};
 use super::num::*;
 use super::search::constant_pattern;
@@ -9,9 +10,7 @@ use super::text::{Texts, build, slices, want_string};
 use super::text_format::{format, pieces};
 use super::text_lists::{Limit, lists};
 use super::{Arg, Call, FUNCTION, Family, Function};
-use arrow::array::{ArrayRef, ListArray};
-use arrow::buffer::OffsetBuffer;
-use olly_types::ty::carrier_field;
+use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -462,7 +461,5 @@ fn all_groups(call: &Call<'_>, name: &str, by_match: bool) -> Result<ArrayRef> {
         }
     }
     let lists = super::text_lists::string_lists(inner, Arc::new(items.finish()))?;
-    let field = carrier_field("item", &Type::array(Type::String));
-    let outer = ListArray::try_new(field, OffsetBuffer::from_lengths(outer), lists, None);
-    Ok(Arc::new(outer.map_err(crate::expr::internal)?))
+    lists_of(&Type::array(Type::String), outer, lists)
 }

@@ -14,14 +14,14 @@ const BASE: Function = Function { family: Family::String, arity: (1, 1), ..FUNCT
 const SEARCH: Function = Function { family: Family::StringSearch, arity: (2, 2), ..FUNCTION };
 
 macro_rules! any_case {
-    ($name:literal, $doc:literal, $utf8:literal, $f:expr) => {
+    ($name:literal, $doc:literal, $f:expr) => {
         Function {
             name: $name,
             syntax: concat!($name, "(s, part)"),
             description: $doc,
             examples: &[concat!("SELECT ", $name, "('Hello', 'HE')")],
             infer: |a| a.iter().try_for_each(|a| want_string(&a.ty, $name)).map(|()| Type::UInt8),
-            eval: |c| in_any_case(c, $utf8, $f),
+            eval: |c| holds(c, $f),
             ..SEARCH
         }
     };
@@ -77,25 +77,20 @@ pub const FUNCTIONS: &[Function] = &[
     any_case!(
         "startsWithCaseInsensitive",
         "Whether the string starts with another, ASCII letters in any case.",
-        false,
-        |s, p| s.starts_with(p)
+        |s, p| s.get(..p.len()).is_some_and(|start| start.eq_ignore_ascii_case(p))
     ),
-    any_case!(
-        "endsWithCaseInsensitive",
-        "Whether the string ends with another, ASCII letters in any case.",
-        false,
-        |s, p| s.ends_with(p)
-    ),
+    any_case!("endsWithCaseInsensitive", "Whether the string ends with another, ASCII letters in any case.", |s, p| s
+        .len()
+        .checked_sub(p.len())
+        .is_some_and(|at| s[at..].eq_ignore_ascii_case(p))),
     any_case!(
         "startsWithCaseInsensitiveUTF8",
         "Whether the string starts with another, letters in any case.",
-        true,
         begins_with_letters
     ),
     any_case!(
         "endsWithCaseInsensitiveUTF8",
         "Whether the string ends with another, letters in any case.",
-        true,
         // What ends there has as many bytes as the other string, though letters of the other case may have more or fewer.
         |s, p| s.len().checked_sub(p.len()).is_some_and(|at| begins_with_letters(&s[at..], p))
     ),
@@ -104,10 +99,9 @@ pub const FUNCTIONS: &[Function] = &[
         ..any_case!(
             "hasSubsequenceCaseInsensitive",
             "Whether the needle's bytes stand in the text in order, ASCII letters in any case.",
-            false,
             |s, p| {
                 let mut rest = s.iter();
-                p.iter().all(|n| rest.any(|b| b == n))
+                p.iter().all(|n| rest.any(|b| b.eq_ignore_ascii_case(n)))
             }
         )
     },
@@ -240,13 +234,9 @@ fn cut(call: &Call<'_>, f: impl for<'t> Fn(&'t [u8]) -> &'t [u8]) -> Result<Arra
     slices(call.rows, |row| f(texts.get(row)))
 }
 
-fn in_any_case(call: &Call<'_>, utf8: bool, f: impl Fn(&[u8], &[u8]) -> bool) -> Result<ArrayRef> {
+fn holds(call: &Call<'_>, f: impl Fn(&[u8], &[u8]) -> bool) -> Result<ArrayRef> {
     let (texts, parts) = (Texts::of(call, 0)?, Texts::of(call, 1)?);
-    if utf8 {
-        return Ok(flags((0..call.rows).map(|r| f(texts.get(r), parts.get(r))).collect()));
-    }
-    let lower = |s: &[u8]| s.to_ascii_lowercase();
-    Ok(flags((0..call.rows).map(|r| f(&lower(texts.get(r)), &lower(parts.get(r)))).collect()))
+    Ok(flags((0..call.rows).map(|r| f(texts.get(r), parts.get(r))).collect()))
 }
 
 /// Whether a text of at least as many bytes begins with the letters of another, which has to be UTF-8. As in ClickHouse a letter is its

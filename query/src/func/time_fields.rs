@@ -1,5 +1,6 @@
 //! What the parts of a text say of a time, and the time that they make: what the notations of parseDateTime share.
 
+use crate::time::since_monday;
 use olly_types::text::{Zone, days_from_civil};
 use std::ops::RangeInclusive;
 
@@ -105,11 +106,11 @@ impl Fields {
             // The fourth of January is always in the first week.
             Day::OfWeek => {
                 let fourth = start + 3;
-                fourth - (fourth + 3).rem_euclid(7) + 7 * (self.week - 1) + self.weekday - 1
+                fourth - since_monday(fourth) + 7 * (self.week - 1) + self.weekday - 1
             }
             Day::OfMonth | Day::None => {
                 let month = u8::try_from(self.month).ok()?;
-                (self.day <= i64::from(crate::time::days_in_month(year, month))).then_some(())?;
+                (self.day <= i64::from(olly_types::text::days_in_month(year, month))).then_some(())?;
                 days_from_civil(year, month, 1) + self.day - 1
             }
         };

@@ -1,12 +1,11 @@
 //! Series of values over time: the times of a regular grid, values on it as samples, and values that stand out.
 
+use super::array::lists_of;
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality};
 use crate::expr::{internal, meter, metered, without_nulls};
-use arrow::array::{Array, ArrayRef, AsArray, ListArray, StructArray, UInt32Array};
-use arrow::buffer::OffsetBuffer;
+use arrow::array::{Array, ArrayRef, AsArray, StructArray, UInt32Array};
 use arrow::datatypes::DataType;
-use olly_types::ty::carrier_field;
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -30,7 +29,7 @@ pub const FUNCTIONS: &[Function] = &[
                 ticks.extend((0..count as i128).map(|i| start + i * step));
                 lengths.push(count);
             }
-            list(time, lengths, times(ticks, time))
+            lists_of(time, lengths, times(ticks, time))
         },
         ..BASE
     },
@@ -136,11 +135,6 @@ fn times(ticks: Vec<i128>, ty: &Type) -> ArrayRef {
     }
 }
 
-fn list(item: &Type, lengths: Vec<usize>, items: ArrayRef) -> Result<ArrayRef> {
-    let lists = ListArray::try_new(carrier_field("item", item), OffsetBuffer::from_lengths(lengths), items, None);
-    Ok(Arc::new(lists.map_err(internal)?))
-}
-
 fn from_grid(call: &Call<'_>) -> Result<ArrayRef> {
     let bad_type = || illegal(call.result, "timeSeriesFromGrid");
     let Type::Array(pair) = call.result else { return Err(bad_type()) };
@@ -173,7 +167,7 @@ fn from_grid(call: &Call<'_>) -> Result<ArrayRef> {
     let values = metered::take(values.values(), &UInt32Array::from(kept)).map_err(internal)?;
     let values = if nulls.is_some() { without_nulls(&values, value)? } else { values };
     let pairs = StructArray::try_new(fields, vec![times(ticks, time), values], None).map_err(internal)?;
-    list(pair, lengths, Arc::new(pairs))
+    lists_of(pair, lengths, Arc::new(pairs))
 }
 
 fn outliers(call: &Call<'_>) -> Result<ArrayRef> {
@@ -190,7 +184,7 @@ fn outliers(call: &Call<'_>) -> Result<ArrayRef> {
         fences(&values, [low.get(row), high.get(row), k.get(row)], &mut out)?;
         lengths.push(values.len());
     }
-    list(&Type::Float64, lengths, array(out))
+    lists_of(&Type::Float64, lengths, array(out))
 }
 
 /// Appends how far each value lies beyond the fences.

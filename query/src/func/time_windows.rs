@@ -1,15 +1,15 @@
 //! Windows of time (tumble, hop, timeSlots), and sums of intervals of several units. All but timeSlots say nothing new: they
 //! are calls of toStartOfInterval, plus and minus.
 
+use super::array::lists_of;
 use super::composed::{COMPOSED, evaluate, type_of};
 use super::num::*;
 use super::{Call, FUNCTION, Family, Function, Nulls};
 use crate::bind::{call_named, element, elements};
 use crate::expr::{Expr, meter};
 use crate::func::EvalContext;
-use arrow::array::{ArrayRef, ListArray};
-use arrow::buffer::OffsetBuffer;
-use olly_types::ty::{IntervalUnit, carrier_field};
+use arrow::array::ArrayRef;
+use olly_types::ty::IntervalUnit;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -266,8 +266,5 @@ fn time_slots(call: &Call<'_>) -> Result<ArrayRef> {
         slots.extend((first..=last).map(|slot| slot * width));
         lengths.push(count);
     }
-    let field = carrier_field("item", item);
-    let lists =
-        ListArray::try_new(field, OffsetBuffer::from_lengths(lengths), crate::time::temporal(slots, item), None);
-    Ok(Arc::new(lists.map_err(crate::expr::internal)?))
+    lists_of(item, lengths, crate::time::temporal(slots, item))
 }

@@ -469,7 +469,7 @@ pub(crate) fn to_float(n: i256, ty: &Type) -> f64 {
 }
 
 /// Bits of a number's storage.
-fn width(ty: &Type) -> u32 {
+pub(super) fn width(ty: &Type) -> u32 {
     match ty {
         Type::Decimal(..=9, _) => 32,
         Type::Decimal(..=18, _) => 64,

@@ -128,6 +128,6 @@ fn partitions(table: &TableSchema, batch: &Batch, now: UnixNanos) -> Result<Vec<
 fn seconds(array: &ArrayRef, ty: &Type) -> Result<Vec<i64>> {
     let ticks = arrow::compute::cast(array, &DataType::Int64).map_err(internal)?;
     let ticks = ticks.as_primitive_opt::<Int64Type>().ok_or_else(unknown)?.values().iter();
-    let a_second = 10i64.pow(ty.scale().map_or(0, u32::from));
+    let a_second = ty.ticks_of_one() as i64;
     Ok(ticks.map(|n| if *ty == Type::Date { n * 86_400 } else { n.div_euclid(a_second) }).collect())
 }

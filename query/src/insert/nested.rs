@@ -1,7 +1,7 @@
 //! Columns of one Nested (`n.a`, `n.b`): their arrays have the same number of elements in each row.
 
 use crate::expr::{internal, metered};
-use crate::sql::display::quote_ident;
+use crate::sql::display::quoted_ident;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::text::quote;
@@ -26,8 +26,7 @@ pub(crate) fn structure_named<'a>(name: &'a str, ty: &Type) -> Option<&'a str> {
 pub(crate) fn blank(ty: &Type, beside: Option<&ColumnDef>) -> String {
     let of_type = |ty: &Type| format!("defaultValueOfTypeName({})", quote(&ty.to_string()));
     let (Some(other), Type::Array(item)) = (beside, ty) else { return of_type(ty) };
-    let mut name = String::new();
-    quote_ident(&mut name, &other.name);
+    let name = quoted_ident(&other.name);
     format!("arrayResize({}, length({name}), {})", of_type(ty), of_type(item))
 }
 

@@ -87,7 +87,7 @@ fn listed(projection: &[ast::Expr]) -> Option<Vec<&str>> {
         let ExprKind::Identifier(parts) = &e.kind else { return None };
         let [name] = parts.as_slice() else { return None };
         // `_file`, `_path` and their like are not in the data.
-        if name.value.starts_with('_') || names.contains(&name.value.as_str()) {
+        if crate::bind::is_virtual(&name.value) || names.contains(&name.value.as_str()) {
             return None;
         }
         names.push(name.value.as_str());

@@ -14,6 +14,7 @@ use crate::sql::insert_values::{Field, ValuesLimits, ValuesReader};
 use crate::sql::rewrite::expand_aliases;
 use arrow::array::BooleanArray;
 use olly_types::budget::Reservation;
+use olly_types::error::tried;
 use olly_types::text::{ColumnBuilder, Cursor, Room, TextOptions, parse_text, read_quoted, to_text};
 use olly_types::ty::Wide;
 use olly_types::value::{array_of, value_at};
@@ -365,7 +366,11 @@ impl Fields {
         let e = match cast(e.clone(), &target.ty, &self.context) {
             // NULL inside of an array, a tuple or a map is the default there, as texts have it.
             Err(error) if options.null_as_default => {
-                let Some(text) = nested(&e, &target.ty)? else { return Err(error) };
+                // The text of a time must be that of the column's zone.
+                if e.ty.is_or_holds(|own| matches!(own.base(), Type::DateTime(_) | Type::DateTime64(..))) {
+                    e = tried(cast(e.clone(), &with_nulls_inside(&target.ty), &self.context))?.unwrap_or(e);
+                }
+                let Some(text) = nested(&e, &target.ty, options)? else { return Err(error) };
                 return parse_text(&text, &target.ty, options, &mut target.builder).map_err(|_| error);
             }
             e => e?,
@@ -416,12 +421,26 @@ fn null(target: &mut Target, options: &TextOptions) -> Result<()> {
     Ok(())
 }
 
-/// The text of a constant array, tuple or map.
-fn nested(e: &Expr, ty: &Type) -> Result<Option<Vec<u8>>> {
+/// A type in which all single values but the keys of maps may be NULL.
+fn with_nulls_inside(ty: &Type) -> Type {
+    match ty.unnamed() {
+        Type::Array(item) => Type::array(with_nulls_inside(item)),
+        Type::Map(key, value) => Type::map(Type::clone(key), with_nulls_inside(value)),
+        Type::Tuple(elements) => Type::tuple(elements.iter().map(|(_, ty)| with_nulls_inside(ty))),
+        single => Type::nullable(single.base().clone()),
+    }
+}
+
+/// The text of a constant array, tuple or map, for who reads it with these options.
+fn nested(e: &Expr, ty: &Type, options: &TextOptions) -> Result<Option<Vec<u8>>> {
     let (Some(value), Type::Array(_) | Type::Tuple(_) | Type::Map(..)) = (e.as_literal(), ty.unnamed()) else {
         return Ok(None);
     };
-    let text = to_text(&array_of(std::slice::from_ref(value), &e.ty)?, &e.ty, &TextOptions::default())?;
+    let text = to_text(
+        &array_of(std::slice::from_ref(value), &e.ty)?,
+        &e.ty,
+        &TextOptions { zone: options.zone, ..TextOptions::default() },
+    )?;
     Ok(value_at(&text, 0, &Type::String)?.as_bytes().map(<[u8]>::to_vec))
 }
 

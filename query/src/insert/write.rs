@@ -9,7 +9,7 @@ use super::temporary::Added;
 use super::views::Followers;
 use crate::engine::{BlockSink, Given};
 use crate::exec::QueryEnv;
-use crate::expr::metered;
+use crate::expr::{internal, metered};
 use crate::sql::ast;
 use arrow::array::{Array, ArrayRef, AsArray, StructArray, UInt32Array};
 use async_trait::async_trait;
@@ -29,10 +29,6 @@ pub(super) const GATHER_BYTES: u64 = 16 << 20;
 pub(super) const GATHER_ROWS: usize = 1 << 20;
 /// What defaults and keys may make of a piece that has an id before it is cut again.
 const GROWN_PIECE_BYTES: u64 = 8 * PIECE_BYTES;
-
-fn internal(e: arrow::error::ArrowError) -> Error {
-    Error::new(Code::LogicalError, format!("insert: {e}"))
-}
 
 /// How the rows of a statement are spread over the groups.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -250,7 +246,7 @@ fn leaves_room(env: &QueryEnv, table: &TableSchema) -> Result<()> {
     const BYTES: &str = "min_free_disk_bytes_to_perform_insert";
     const RATIO: &str = "min_free_disk_ratio_to_perform_insert";
     let value = |name: &str| table.setting(name).or_else(|| env.settings.get(name));
-    let bytes = value(BYTES).and_then(crate::settings::size).unwrap_or(0);
+    let bytes = value(BYTES).and_then(olly_types::text::parse_size).unwrap_or(0);
     let ratio: f64 = value(RATIO).and_then(|text| text.parse().ok()).unwrap_or(0.0);
     if !table.engine.is_merge_tree() || bytes == 0 && ratio <= 0.0 {
         return Ok(());

@@ -92,17 +92,16 @@ impl Lower<'_> {
         &self,
         plan: LogicalPlan,
         columns: &[Col],
-        keys: impl Iterator<Item = &'e Expr>,
+        keys: impl Iterator<Item = &'e Expr> + Clone,
     ) -> Result<(LogicalPlan, Vec<String>)> {
         let mut list: Vec<DfExpr> = columns.iter().map(|c| df_column(&column_name(c.id))).collect();
         let mut names = Vec::new();
-        for key in keys {
+        for key in keys.clone() {
             let name = self.temporary();
             list.push(df_expr(&self.as_key(key)?, &self.context).alias(&name));
             names.push(name);
         }
-        let plan = plan.project(list)?;
-        Ok((plan, names))
+        Ok((self.fenced(plan.project(list)?, keys)?, names))
     }
 
     /// Gives columns whose type has no NULL their default where DataFusion thinks there may be nulls; `nulls` keep them.

@@ -235,7 +235,7 @@ impl<'a> Lower<'a> {
             Plan::ArrayJoin { input, arrays, lengths } => {
                 let mut list: Vec<DfExpr> = input.columns().iter().map(|c| df_column(&column_name(c.id))).collect();
                 list.extend(arrays.iter().map(|(c, e)| df_expr(e, &self.context).alias(column_name(c.id))));
-                let below = self.plan(input)?.project(list)?;
+                let below = self.fenced(self.plan(input)?.project(list)?, arrays.iter().map(|(_, e)| e))?;
                 let items = arrays.iter().map(|(c, _)| (column_name(c.id), c.ty.clone())).collect();
                 let node = ArrayJoin::new(below, items, *lengths).map_err(df)?;
                 Ok(LogicalPlan::Extension(Extension { node: Arc::new(node) }))

@@ -3,8 +3,8 @@
 //! Invariant: the function is rebuilt from its value alone (the expression), in any process; the query's context is given
 //! to it by whoever builds it.
 
-use crate::agg::combinator::truth;
 use crate::expr::{Expr, ExprKind, eval};
+use crate::func::meeting;
 use crate::func::{Column, EvalContext};
 use arrow::datatypes::{DataType, Field, FieldRef};
 use datafusion::common::{DataFusionError, Result as DfResult};
@@ -183,7 +183,7 @@ impl ScalarUDFImpl for ExprUdf {
         let expr = self.faster.get_or_init(|| super::searches::joined(&self.expr)).as_ref().unwrap_or(&self.expr);
         let array = eval(expr, &columns, rows, &self.context).map_err(to_df)?.into_array(rows).map_err(to_df)?;
         if self.predicate {
-            return Ok(ColumnarValue::Array(Arc::new(truth(&array).map_err(to_df)?)));
+            return Ok(ColumnarValue::Array(Arc::new(meeting(&array).map_err(to_df)?)));
         }
         Ok(ColumnarValue::Array(array))
     }

@@ -9,6 +9,7 @@ mod table;
 
 pub(crate) use enumerations::Enumeration;
 
+use olly_types::text::parse_size;
 use olly_types::{Code, Error, Result};
 use std::collections::{BTreeMap, HashMap};
 use std::sync::OnceLock;
@@ -169,7 +170,7 @@ pub fn check(name: &str, value: &str) -> Result<String> {
         Kind::UInt if setting.type_name == "MaxThreads" && text.trim_start_matches('\'').starts_with("auto") => {
             "0".to_string()
         }
-        Kind::UInt => match size(text) {
+        Kind::UInt => match parse_size(text) {
             Some(0) if setting.type_name == "NonZeroUInt64" => {
                 return Err(Error::new(Code::BadArguments, "A setting's value has to be greater than 0."));
             }
@@ -229,33 +230,6 @@ fn same(setting: &Setting, value: &str) -> bool {
         return true;
     }
     matches!((setting.default.parse::<f64>(), value.parse::<f64>()), (Ok(a), Ok(b)) if a == b)
-}
-
-/// A whole number with ClickHouse's suffixes (`10K`, `2Gi`), `true` and `false`, or a float that is whole.
-pub(crate) fn size(text: &str) -> Option<u64> {
-    match text {
-        "true" => return Some(1),
-        "false" => return Some(0),
-        _ => {}
-    }
-    let at = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
-    let (digits, suffix) = text.split_at(at);
-    let factor: u64 = match suffix {
-        "" => 1,
-        "k" | "K" => 1_000,
-        "M" => 1_000_000,
-        "G" => 1_000_000_000,
-        "T" => 1_000_000_000_000,
-        "ki" | "Ki" => 1 << 10,
-        "Mi" => 1 << 20,
-        "Gi" => 1 << 30,
-        "Ti" => 1 << 40,
-        _ => {
-            let f: f64 = text.parse().ok()?;
-            return (f >= 0.0 && f.fract() == 0.0 && f < 1.8e19).then_some(f as u64);
-        }
-    };
-    digits.parse::<u64>().ok()?.checked_mul(factor)
 }
 
 /// The error for a name that is no setting's.

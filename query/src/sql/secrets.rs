@@ -10,6 +10,9 @@ const HIDDEN: &str = "'[HIDDEN]'";
 const ELSEWHERE: &[&str] =
     &["mysql", "postgresql", "mongodb", "redis", "s3", "s3Queue", "gcs", "azureBlobStorage", "iceberg", "deltaLake"];
 
+/// What stands before the name of a table that a list of columns follows.
+const BEFORE_TABLES: &[&str] = &[".", "TABLE", "VIEW", "DICTIONARY", "EXISTS", "INTO", "TO"];
+
 /// How many arguments of a function may be seen, where some may not.
 pub(crate) fn shown_arguments(function: &str) -> Option<usize> {
     match function {
@@ -69,7 +72,7 @@ fn secrets(text: &str) -> Vec<Range<usize>> {
     // Brackets that are open, each with the number of its argument.
     let mut open: Vec<(Secret, usize)> = Vec::new();
     let mut identified = false;
-    let mut last = lexer.next_token();
+    let (mut before, mut last) = ("", lexer.next_token());
     while last.kind != TokenKind::End {
         let mut token = lexer.next_token();
         let start = token.start as usize;
@@ -95,12 +98,15 @@ fn secrets(text: &str) -> Vec<Range<usize>> {
             *argument += usize::from(token.kind == TokenKind::Comma);
         }
         if opens(token.kind) {
-            // A mode or an address comes first: the columns of a table of such a name are no call.
-            let is_call = token.kind == TokenKind::LParen && lexer.clone().next_token().kind == TokenKind::String;
+            // The columns of a table of such a name are no call. An address comes first in one; a cipher's mode may be anything.
+            let has_address = lexer.clone().next_token().kind == TokenKind::String;
+            let is_table = !has_address && BEFORE_TABLES.iter().any(|word| word.eq_ignore_ascii_case(before));
             let secret = match of(last) {
-                _ if !is_call => Secret::Nothing,
-                "remote" | "remoteSecure" => Secret::At(4),
-                name if ELSEWHERE.iter().any(|known| known.eq_ignore_ascii_case(name)) => Secret::From(1),
+                _ if token.kind != TokenKind::LParen || is_table => Secret::Nothing,
+                "remote" | "remoteSecure" if has_address => Secret::At(4),
+                name if has_address && ELSEWHERE.iter().any(|known| known.eq_ignore_ascii_case(name)) => {
+                    Secret::From(1)
+                }
                 name => shown_arguments(name).map_or(Secret::Nothing, Secret::From),
             };
             open.push((secret, 0));
@@ -110,7 +116,7 @@ fn secrets(text: &str) -> Vec<Range<usize>> {
         if hidden {
             found.push(start..token.end as usize);
         }
-        last = token;
+        (before, last) = (of(last), token);
     }
     found
 }
@@ -167,6 +173,10 @@ mod tests {
             ("FROM remote('h', numbers(1, 2), 'u', 'x')", "FROM remote('h', numbers(1, 2), 'u', @)"),
             ("SELECT f(encrypt('m', s, unhex('00')), 1), 2", "SELECT f(encrypt('m', @), 1), 2"),
             ("SELECT HMAC('m', [a, b][1], 'x') AS h", "SELECT HMAC('m', [a, b][1], @) AS h"),
+            (
+                "SELECT encrypt(mode, s, 'x'), hmac({m:String}, s, 'x')",
+                "SELECT encrypt(mode, @), hmac({m:String}, s, @)",
+            ),
             ("ENGINE = MySQL('h', 'd', 't', 'u', 'x')", "ENGINE = MySQL('h', @)"),
             ("SELECT decrypt('m', s, 'cut", "SELECT decrypt('m', @"),
         ] {

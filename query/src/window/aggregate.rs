@@ -5,13 +5,15 @@
 //! fed at once; that takes time by the lengths of all frames together.
 
 use super::{Rows, extremes, sums};
-use crate::agg::combinator::{Resolved, truth};
+use crate::agg::combinator::Resolved;
 use crate::agg::{States, Summation};
 use crate::expr::metered::take;
 use crate::expr::{internal, meter};
+use crate::func::meeting;
 use arrow::array::{Array, ArrayRef, UInt32Array};
 use arrow::buffer::{BooleanBuffer, NullBuffer};
 use arrow::compute::concat;
+use olly_types::views::with_nulls;
 use olly_types::{Error, Result, Type};
 
 /// Rows that states are given at once.
@@ -58,10 +60,7 @@ impl Counted {
         }
         let mut rows = nulls.filter(|n| n.null_count() > 0).map(NullBuffer::into_inner);
         if let Some(condition) = args.last().filter(|_| conditional) {
-            let (mut yes, known) = truth(condition)?.into_parts();
-            if let Some(known) = known {
-                yes = &yes & known.inner();
-            }
+            let (yes, _) = meeting(condition)?.into_parts();
             rows = Some(rows.map_or_else(|| yes.clone(), |rows| &rows & &yes));
         }
         let mut before = Vec::new();
@@ -95,8 +94,7 @@ pub(super) fn null_if_empty(values: ArrayRef, counted: &Counted, rows: &Rows<'_>
     }
     let frames = rows.frames.start.iter().zip(&rows.frames.end);
     let known: NullBuffer = frames.map(|(start, end)| counted.in_frame(*start, *end) > 0).collect::<Vec<_>>().into();
-    let data = values.to_data().into_builder().nulls(Some(known)).build().map_err(internal)?;
-    Ok(arrow::array::make_array(data))
+    with_nulls(&values, Some(known))
 }
 
 fn by_states(call: &Resolved, rows: &Rows<'_>) -> Result<ArrayRef> {

@@ -7,6 +7,7 @@
 
 use crate::error::{Error, Result, arrow};
 use crate::part::column::Place;
+use crate::part::intern::address;
 use crate::part::source::{NULL, Source};
 use arrow::array::{ArrayRef, UInt32Array, UInt64Array};
 use arrow::datatypes::DataType;
@@ -41,10 +42,6 @@ struct Ranks {
     by_dictionary: HashMap<usize, (ArrayRef, Vec<u32>)>,
     /// Rank of the type's default value.
     default: u32,
-}
-
-fn address(a: &ArrayRef) -> usize {
-    Arc::as_ptr(a).cast::<u8>() as usize
 }
 
 impl Keys {

@@ -16,8 +16,9 @@
 //! Invariant: the choice is a pure function of the values; `decode(encode(v), v.len()) == v`.
 
 use super::bits::{Word, pack, packed_len, unpack_words, width};
-use crate::bytes::{Get, Put, unzigzag, zigzag};
+use crate::bytes::{Get, Put};
 use crate::error::{Error, Result};
+use olly_types::varint::{unzigzag, zigzag};
 
 const BLOCK: usize = 1024;
 /// Cost of an exception in bits, in estimates: position and offset.

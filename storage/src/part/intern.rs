@@ -31,7 +31,8 @@ pub(crate) struct Interner {
     places: Vec<(u32, u32)>,
 }
 
-fn address(values: &ArrayRef) -> usize {
+/// What tells one array from another while both are held.
+pub(crate) fn address(values: &ArrayRef) -> usize {
     Arc::as_ptr(values).cast::<u8>() as usize
 }
 

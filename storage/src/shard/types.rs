@@ -140,7 +140,7 @@ impl ShardOptions {
     /// Rows of a granule in a part of `rows` rows: what the table's `index_granularity` asks for, where that is less than
     /// the default. It never makes more than [`FINE_GRANULES`] of them, or [`FINE_PAGES`], so that a footer stays small whatever it says.
     pub(crate) fn granule_rows_of(&self, schema: &TableSchema, rows: u64) -> usize {
-        let wanted = schema.setting("index_granularity").and_then(|v| v.parse::<u64>().ok()).unwrap_or(u64::MAX);
+        let wanted = schema.whole_setting("index_granularity").unwrap_or(u64::MAX);
         let most = FINE_GRANULES.min(FINE_PAGES / granule_pages(schema)).min(most_granules(schema)).max(1);
         let wanted = wanted.max(rows.div_ceil(most)).max(1);
         self.granule_rows.min(usize::try_from(wanted).unwrap_or(usize::MAX))

@@ -6,10 +6,11 @@
 //!
 //! Invariant: what is read has the type asked for, valid offsets and keys, and takes no more memory than the input's room.
 
-use super::input::{Input, damaged, offsets_of, pack, put_varint, unpack};
+use super::input::{Input, damaged, offsets_of, pack, unpack};
 use super::stored::{invalid, trimmed};
 use super::{floats, ints, texts};
 use crate::error::Result;
+use crate::varint::put_varint;
 use arrow::array::{
     Array, ArrayRef, ArrowPrimitiveType, AsArray, BinaryArray, BooleanBufferBuilder, DictionaryArray,
     FixedSizeBinaryArray, ListArray, PrimitiveArray, StructArray, UInt32Array,
@@ -95,7 +96,7 @@ pub(super) fn encode(out: &mut Vec<u8>, array: &ArrayRef, wide: &mut Vec<i64>) -
         }
         DataType::Dictionary(..) => {
             let dictionary = array.as_dictionary_opt::<UInt32Type>().ok_or_else(|| unknown(array.data_type()))?;
-            put_varint(out, dictionary.values().len() as u64);
+            put_varint(dictionary.values().len() as u64, out);
             encode(out, dictionary.values(), wide)?;
             widen(wide, dictionary.keys().values().iter().map(|k| i64::from(*k)));
             ints::encode(out, wide, 4);

@@ -9,9 +9,10 @@
 //!
 //! Invariant: bits come back, NaN payloads and the sign of zero included. Single precision is always in planes.
 
-use super::input::{Input, bits_of, damaged, put_signed, unzigzag, zigzag};
+use super::input::{Input, bits_of, damaged, put_signed};
 use super::ints;
 use crate::error::Result;
+use crate::varint::{unzigzag, zigzag};
 
 const PLANES: u8 = 0;
 const DECIMALS: u8 = 1;

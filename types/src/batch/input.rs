@@ -4,6 +4,8 @@
 
 use super::stored::short;
 use crate::error::{Code, Error, Result};
+use crate::varint::{put_varint, take_varint};
+use crate::varint::{unzigzag, zigzag};
 
 /// What is left of an encoded batch, and how much memory its values may still take.
 pub(super) struct Input<'a> {
@@ -38,15 +40,7 @@ impl<'a> Input<'a> {
 
     /// An unsigned LEB128 number.
     pub(super) fn varint(&mut self) -> Result<u64> {
-        let mut n = 0u64;
-        for shift in (0..64).step_by(7) {
-            let byte = self.u8()?;
-            n |= u64::from(byte & 0x7f) << shift;
-            if byte < 0x80 {
-                return Ok(n);
-            }
-        }
-        Err(damaged("batch has a number of more than 64 bits".into()))
+        take_varint(|| self.u8())?.ok_or_else(|| damaged("batch has a number of more than 64 bits".into()))
     }
 
     /// A number of values, each of which will take at least a byte of memory.
@@ -86,24 +80,8 @@ pub(super) fn damaged(message: String) -> Error {
     Error::new(Code::CorruptedData, message)
 }
 
-pub(super) fn put_varint(out: &mut Vec<u8>, mut n: u64) {
-    while n >= 0x80 {
-        out.push(n as u8 | 0x80);
-        n >>= 7;
-    }
-    out.push(n as u8);
-}
-
 pub(super) fn put_signed(out: &mut Vec<u8>, n: i64) {
-    put_varint(out, zigzag(n));
-}
-
-pub(super) fn zigzag(n: i64) -> u64 {
-    ((n << 1) ^ (n >> 63)) as u64
-}
-
-pub(super) fn unzigzag(n: u64) -> i64 {
-    (n >> 1) as i64 ^ -((n & 1) as i64)
+    put_varint(zigzag(n), out);
 }
 
 /// Appends the low `bits` bits of each value, the first value in the lowest bits.

@@ -13,8 +13,9 @@
 //!
 //! Invariant: values come back bit for bit; the form depends on the values alone.
 
-use super::input::{Input, bits_of, damaged, pack, put_signed, put_varint, unpack};
+use super::input::{Input, bits_of, damaged, pack, put_signed, unpack};
 use crate::error::Result;
+use crate::varint::put_varint;
 
 const RAW: u8 = 0;
 const CONSTANT: u8 = 1;
@@ -83,7 +84,7 @@ fn encode_at(out: &mut Vec<u8>, values: &[i64], width: usize, depth: u32) {
     }
     if let Some(scale) = scale {
         out.push(SCALED);
-        put_varint(out, scale as u64);
+        put_varint(scale as u64, out);
         let scaled: Vec<i64> = values.iter().map(|v| v / scale).collect();
         return encode_at(out, &scaled, 8, depth + 1);
     }
@@ -117,7 +118,7 @@ fn encode_runs(out: &mut Vec<u8>, values: &[i64], runs: usize, width: usize) {
         lengths.push(run.len() as i64);
     }
     out.push(RUNS);
-    put_varint(out, heads.len() as u64);
+    put_varint(heads.len() as u64, out);
     encode_at(out, &heads, width, 1);
     encode_at(out, &lengths, 8, 1);
 }

@@ -45,8 +45,9 @@ use crate::error::{Code, Error, Result};
 use crate::ids::ColumnId;
 use crate::schema::TableSchema;
 use crate::ty::Type;
+use crate::varint::put_varint;
 use arrow::array::{Array, ArrayRef};
-use input::{Input, damaged, put_varint};
+use input::{Input, damaged};
 use stored::stored_field;
 
 /// One column of a batch in stored form.
@@ -91,8 +92,8 @@ impl Batch {
             return Err(Error::new(Code::LimitExceeded, text));
         }
         let mut wide = Vec::with_capacity(self.rows);
-        put_varint(out, self.rows as u64);
-        put_varint(out, self.columns.len() as u64);
+        put_varint(self.rows as u64, out);
+        put_varint(self.columns.len() as u64, out);
         for column in &self.columns {
             let def = schema.column(column.id).ok_or_else(|| missing(column.id))?;
             let interned = is_interned(&column.array, &def.ty);
@@ -103,7 +104,7 @@ impl Batch {
                 let text = format!("Column {} of {} rows is {rows} values of {data}", def.name, self.rows);
                 return Err(Error::new(Code::LogicalError, text));
             }
-            put_varint(out, u64::from(column.id.0));
+            put_varint(u64::from(column.id.0), out);
             out.push(u8::from(interned));
             codec::encode(out, &column.array, &mut wide)?;
         }

@@ -8,9 +8,10 @@
 //!
 //! Invariant: bytes come back; the form depends on the strings alone.
 
-use super::input::{Input, damaged, offsets_of, put_varint};
+use super::input::{Input, damaged, offsets_of};
 use super::ints;
 use crate::error::Result;
+use crate::varint::put_varint;
 use hashbrown::HashMap;
 
 const PLAIN: u8 = 0;
@@ -39,7 +40,7 @@ pub(super) fn encode(out: &mut Vec<u8>, offsets: &[i32], bytes: &[u8]) {
     match distinct(&texts) {
         Some((values, codes)) => {
             out.push(DICTIONARY);
-            put_varint(out, values.len() as u64);
+            put_varint(values.len() as u64, out);
             encode_values(out, &values);
             ints::encode(out, &codes, 4);
         }

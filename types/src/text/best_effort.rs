@@ -422,14 +422,7 @@ fn finish(mut p: Parts, options: BestEffort) -> Result<(i64, (u64, u32))> {
     }
     p.day = p.day.max(1);
     p.month = p.month.max(1);
-    let leap = (p.year % 4 == 0 && p.year % 100 != 0) || p.year % 400 == 0;
-    let length = match p.month {
-        4 | 6 | 9 | 11 => 30,
-        2 => 28 + u8::from(leap),
-        1..=12 => 31,
-        _ => 0,
-    };
-    if p.day > length {
+    if p.month > 12 || p.day > super::days_in_month(p.year, p.month) {
         return Err(fail(format!("unexpected date: {}-{}-{}", p.year, p.month, p.day)));
     }
     if p.am && p.hour == 12 {

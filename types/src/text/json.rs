@@ -118,11 +118,8 @@ fn escape(c: &mut Cursor<'_>, keeps_bad: bool, out: &mut Vec<u8>) -> Result<()> 
         b'f' => out.push(12),
         b @ (b'"' | b'\\' | b'/' | b'\'') => out.push(b),
         b'u' => match code_point(c)? {
-            Some(code) => match char::from_u32(code) {
-                Some(ch) => out.extend_from_slice(ch.encode_utf8(&mut [0; 4]).as_bytes()),
-                // A second half alone, which Python writes for bytes that are no UTF-8, is encoded as if it were a character.
-                None => out.extend([0xed, 0x80 | (code >> 6 & 0x3f) as u8, 0x80 | (code & 0x3f) as u8]),
-            },
+            // Also a second half alone, which Python writes for bytes that are no UTF-8.
+            Some(code) => super::push_code(code, out),
             None if keeps_bad => out.extend_from_slice(c.since(start)),
             None => return Err(bad_escape()),
         },
@@ -307,7 +304,7 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
         out.append_default();
         return Ok(());
     }
-    if o.json_input.empty_as_default && !inner.is_string() && c.eat_all(b"\"\"") {
+    if o.json_input.empty_as_default && c.eat_all(b"\"\"") {
         out.append_blank();
         return Ok(());
     }
@@ -345,7 +342,7 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
             elements(c, b']', true, |c| value(c, t, o, out.next_item()?, depth + 1))?;
             out.close_list()
         }
-        Type::Map(k, v) if o.json_map_as_array_of_tuples && c.peek() == Some(b'[') => {
+        Type::Map(k, v) if o.json_input.map_as_array_of_tuples && c.peek() == Some(b'[') => {
             c.expect(b'[')?;
             elements(c, b']', true, |c| {
                 let (keys, values) = out.next_entry()?;

@@ -36,17 +36,20 @@ pub use net::{
     write_uuid,
 };
 pub use number::{
-    ParsedInt, parse_bool, parse_decimal, parse_float, read_float, read_int, write_decimal, write_float32,
+    ParsedInt, parse_bool, parse_decimal, parse_float, parse_size, read_float, read_int, write_decimal, write_float32,
     write_float64, write_int,
 };
 pub use print::{Parts, Printer, print, print_value};
 pub use read::{Cursor, parse_text, parse_value, read_quoted, ticks_in_range, time_within, without_advice};
 pub use room::Room;
 pub use shown::Shown;
-pub use string::{quote, read_escape, read_quoted_string, unchecked_hex, unescape, write_escaped, write_quoted};
+pub use string::{
+    parameter_text, push_code, quote, read_escape, read_quoted_string, unchecked_hex, unescape, write_escaped,
+    write_quoted,
+};
 pub use time::{
-    Civil, Zone, civil_from_days, days_from_civil, parse_date, parse_datetime_basic, read_datetime_basic, write_date,
-    write_datetime, write_datetime64,
+    Civil, Zone, civil_from_days, days_from_civil, days_in_month, parse_date, parse_datetime_basic,
+    read_datetime_basic, write_date, write_datetime, write_datetime64,
 };
 pub use wide::{parse_wide_decimal, write_wide};
 pub use width::{char_width, text_width};
@@ -138,6 +141,8 @@ pub struct JsonInput {
     pub arrays_as_strings: bool,
     /// `input_format_json_named_tuples_as_objects`; otherwise they are arrays.
     pub named_tuples_as_objects: bool,
+    /// `input_format_json_map_as_array_of_tuples`
+    pub map_as_array_of_tuples: bool,
     /// `input_format_json_empty_as_default`
     pub empty_as_default: bool,
     /// `input_format_json_throw_on_bad_escape_sequence` is off.
@@ -153,6 +158,7 @@ impl Default for JsonInput {
             objects_as_strings: true,
             arrays_as_strings: true,
             named_tuples_as_objects: true,
+            map_as_array_of_tuples: false,
             empty_as_default: false,
             keeps_bad_escapes: false,
         }

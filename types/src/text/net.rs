@@ -73,12 +73,15 @@ pub fn parse_uuid(text: &[u8]) -> Result<Uuid> {
 }
 
 pub fn write_ipv4(n: u32, out: &mut Vec<u8>) {
-    for (i, b) in n.to_be_bytes().iter().enumerate() {
-        if i > 0 {
-            out.push(b'.');
-        }
-        super::number::write_int(i128::from(*b), out);
+    // Each number is written with three digits and a dot; only the digits that count stay.
+    let (mut text, mut end) = ([0u8; 16], 0);
+    for b in n.to_be_bytes() {
+        let zeros = usize::from(b < 100) + usize::from(b < 10);
+        let padded = u32::from_le_bytes([b'0' + b / 100, b'0' + b / 10 % 10, b'0' + b % 10, b'.']);
+        text[end..end + 4].copy_from_slice(&(padded >> (8 * zeros)).to_le_bytes());
+        end += 4 - zeros;
     }
+    out.extend_from_slice(&text[..end - 1]);
 }
 
 /// Four numbers with dots between them, as functions read an address.
@@ -136,7 +139,8 @@ pub fn write_ipv6(bytes: &[u8], out: &mut Vec<u8>) {
             let tail = (u32::from(words[6]) << 16) | u32::from(words[7]);
             return write_ipv4(tail, out);
         }
-        out.extend_from_slice(format!("{:x}", words[i]).as_bytes());
+        let digits = (words[i] | 1).ilog2() / 4 + 1;
+        out.extend((0..digits).rev().map(|place| b"0123456789abcdef"[usize::from(words[i] >> (4 * place) & 15)]));
         i += 1;
     }
 }

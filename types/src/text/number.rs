@@ -119,6 +119,33 @@ pub fn parse_float(b: &[u8]) -> Option<f64> {
     std::str::from_utf8(number).ok()?.parse().ok()
 }
 
+/// The value of a setting that is a whole number: one with ClickHouse's suffixes (`10K`, `2Gi`), `true` and `false`, or a float that is whole.
+pub fn parse_size(text: &str) -> Option<u64> {
+    match text {
+        "true" => return Some(1),
+        "false" => return Some(0),
+        _ => {}
+    }
+    let at = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
+    let (digits, suffix) = text.split_at(at);
+    let factor: u64 = match suffix {
+        "" => 1,
+        "k" | "K" => 1_000,
+        "M" => 1_000_000,
+        "G" => 1_000_000_000,
+        "T" => 1_000_000_000_000,
+        "ki" | "Ki" => 1 << 10,
+        "Mi" => 1 << 20,
+        "Gi" => 1 << 30,
+        "Ti" => 1 << 40,
+        _ => {
+            let f: f64 = text.parse().ok()?;
+            return (f >= 0.0 && f.fract() == 0.0 && f < 1.8e19).then_some(f as u64);
+        }
+    };
+    digits.parse::<u64>().ok()?.checked_mul(factor)
+}
+
 /// The words of a Bool.
 pub fn parse_bool(b: &[u8]) -> Option<bool> {
     const TRUE: [&[u8]; 8] = [b"true", b"t", b"yes", b"y", b"on", b"enable", b"enabled", b"1"];

@@ -516,7 +516,8 @@ fn text_in_quotes(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut Colu
     }
     let mut text = Vec::new();
     read_quoted_string(c, &mut text)?;
-    scalar(&text, ty, o, out)
+    // In quotes it is a member's name, whatever is said of fields.
+    if ty.is_enum() { out.append_int(member(&text, ty)?) } else { scalar(&text, ty, o, out) }
 }
 
 /// Comma-separated elements up to the closing bracket; a comma may stand before it.

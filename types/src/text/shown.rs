@@ -64,28 +64,12 @@ fn rounded(f: f64, shortest: &[u8], digits: usize) -> Option<String> {
     (!with_exponent || !zero).then_some(text)
 }
 
-/// Nanoseconds of an interval's unit; None for those of the calendar.
-fn nanoseconds(unit: IntervalUnit) -> Option<i128> {
-    const SECOND: i128 = 1_000_000_000;
-    Some(match unit {
-        IntervalUnit::Nanosecond => 1,
-        IntervalUnit::Microsecond => 1_000,
-        IntervalUnit::Millisecond => 1_000_000,
-        IntervalUnit::Second => SECOND,
-        IntervalUnit::Minute => 60 * SECOND,
-        IntervalUnit::Hour => 3_600 * SECOND,
-        IntervalUnit::Day => 86_400 * SECOND,
-        IntervalUnit::Week => 7 * 86_400 * SECOND,
-        _ => return None,
-    })
-}
-
 /// Whether Kusto's notation has a text for each of these intervals.
 ///
 /// # Errors
 /// 36 where it has none: months, and parts of its ticks of 100 ns.
 pub(super) fn check_kusto(unit: IntervalUnit, mut values: impl Iterator<Item = i64>) -> Result<()> {
-    let text = match nanoseconds(unit) {
+    let text = match unit.nanoseconds() {
         None => "Cannot format a calendar interval in Kusto timespan format",
         Some(1) if values.any(|n| n % 100 != 0) => {
             "Cannot format an IntervalNanosecond that is not a multiple of 100 in Kusto timespan format"
@@ -97,7 +81,7 @@ pub(super) fn check_kusto(unit: IntervalUnit, mut values: impl Iterator<Item = i
 
 /// `[-][days.]hh:mm:ss[.fffffff]`
 pub(super) fn write_kusto(n: i64, unit: IntervalUnit, out: &mut Vec<u8>) {
-    let ticks = i128::from(n) * nanoseconds(unit).unwrap_or(0) / 100;
+    let ticks = i128::from(n) * unit.nanoseconds().unwrap_or(0) / 100;
     if ticks < 0 {
         out.push(b'-');
     }

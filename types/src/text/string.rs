@@ -84,10 +84,32 @@ pub fn read_escape(c: &mut Cursor<'_>, out: &mut Vec<u8>) -> Result<()> {
     Ok(())
 }
 
+/// A code point up to U+10FFFF as UTF-8 has it; halves of surrogates, which are no characters, in the same way.
+pub fn push_code(code: u32, out: &mut Vec<u8>) {
+    match char::from_u32(code) {
+        Some(letter) => out.extend_from_slice(letter.encode_utf8(&mut [0; 4]).as_bytes()),
+        None => out.extend([0xed, 0x80 | (code >> 6 & 63) as u8, 0x80 | (code & 63) as u8]),
+    }
+}
+
 /// The number that ClickHouse makes of the bytes behind `\x` or `\u` without a look at them: one that is no hexadecimal digit counts
 /// as 255 (`C:\xampp`). Callers keep its low bits.
 pub fn unchecked_hex(digits: &[u8]) -> u32 {
     digits.iter().fold(0, |n, b| n.wrapping_mul(16).wrapping_add(char::from(*b).to_digit(16).unwrap_or(255)))
+}
+
+/// A query parameter's text, which is read by TabSeparated's rules: bytes that are no UTF-8 stand there as escapes.
+pub fn parameter_text(bytes: Vec<u8>) -> String {
+    let bytes = match String::from_utf8(bytes) {
+        Ok(text) => return text,
+        Err(e) => e.into_bytes(),
+    };
+    let mut out = String::with_capacity(bytes.len());
+    for chunk in bytes.utf8_chunks() {
+        out.push_str(chunk.valid());
+        out.extend(chunk.invalid().iter().map(|b| format!("\\x{b:02X}")));
+    }
+    out
 }
 
 /// A TabSeparated field's bytes.
@@ -136,5 +158,16 @@ pub fn read_quoted_string(c: &mut Cursor<'_>, out: &mut Vec<u8>) -> Result<()> {
                 ));
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn bytes_of_parameters_are_escaped() {
+        assert_eq!(parameter_text("it's ✓\\n".into()), "it's ✓\\n");
+        assert_eq!(parameter_text(b"a\xff\xfe\x00b".to_vec()), "a\\xFF\\xFE\0b");
     }
 }

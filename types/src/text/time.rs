@@ -156,6 +156,17 @@ pub fn civil_from_days(days: i64) -> (i64, u8, u8) {
     (era * 400 + i64::from(year) + i64::from(is_next_year), if is_next_year { month - 12 } else { month }, day)
 }
 
+/// Of a month from 1 to 12, in the Gregorian calendar.
+pub fn days_in_month(year: i64, month: u8) -> u8 {
+    let leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
+    match month {
+        2 if leap => 29,
+        2 => 28,
+        4 | 6 | 9 | 11 => 30,
+        _ => 31,
+    }
+}
+
 /// Days since 1970-01-01.
 #[inline]
 pub fn days_from_civil(year: i64, month: u8, day: u8) -> i64 {

@@ -46,6 +46,33 @@ pub enum IntervalUnit {
     Year,
 }
 
+impl IntervalUnit {
+    /// Its length, of the units up to a week.
+    pub fn nanoseconds(self) -> Option<i128> {
+        const SECOND: i128 = 1_000_000_000;
+        Some(match self {
+            IntervalUnit::Nanosecond => 1,
+            IntervalUnit::Microsecond => 1_000,
+            IntervalUnit::Millisecond => 1_000_000,
+            IntervalUnit::Second => SECOND,
+            IntervalUnit::Minute => 60 * SECOND,
+            IntervalUnit::Hour => 3_600 * SECOND,
+            IntervalUnit::Day => 86_400 * SECOND,
+            IntervalUnit::Week => 7 * 86_400 * SECOND,
+            IntervalUnit::Month | IntervalUnit::Quarter | IntervalUnit::Year => return None,
+        })
+    }
+    /// Its length, of the others.
+    pub fn months(self) -> Option<i128> {
+        match self {
+            IntervalUnit::Month => Some(1),
+            IntervalUnit::Quarter => Some(3),
+            IntervalUnit::Year => Some(12),
+            _ => None,
+        }
+    }
+}
+
 /// A data type.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Type {
@@ -343,5 +370,9 @@ impl Type {
             Type::Time(p) => *p,
             _ => None,
         }
+    }
+    /// What its carrier has for one second of a time, or for the decimal 1: 10 to its [`Type::scale`], and 1 without any.
+    pub fn ticks_of_one(&self) -> i128 {
+        self.scale().map_or(1, |digits| 10i128.pow(u32::from(digits)))
     }
 }

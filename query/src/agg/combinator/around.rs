@@ -1,14 +1,16 @@
 //! States around those of a function: what combinators and the treatment of NULL change about its rows and its results.
 
 use super::repeats::distinct_rows;
-use super::rows::{filter_rows, truth};
+use super::rows::filter_rows;
 use crate::agg::{Repeats, States, Summation, take_first};
 use crate::expr::metered::array_of;
 use crate::expr::{internal, metered};
+use crate::func::meeting;
 use crate::func::num::array;
 use crate::func::wide;
 use arrow::array::{Array, ArrayRef, BooleanArray};
 use arrow::buffer::NullBuffer;
+use olly_types::views::with_nulls;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -42,7 +44,7 @@ pub fn conditional(inner: Box<dyn States>) -> Box<dyn States> {
 /// The arguments before the condition of -If, and the rows that meet it.
 fn condition(args: &[ArrayRef]) -> Result<(&[ArrayRef], BooleanArray)> {
     let (last, others) = args.split_last().ok_or_else(|| Error::new(Code::LogicalError, "-If without a condition"))?;
-    Ok((others, truth(last)?))
+    Ok((others, meeting(last)?))
 }
 
 fn both(a: &BooleanArray, b: &BooleanArray) -> BooleanArray {
@@ -231,15 +233,13 @@ fn valid(array: &ArrayRef) -> Result<ArrayRef> {
     if array.nulls().is_none() {
         return Ok(Arc::clone(array));
     }
-    let data = array.to_data().into_builder().nulls(None).build().map_err(internal)?;
-    Ok(arrow::array::make_array(data))
+    with_nulls(array, None)
 }
 
 fn null_unless(array: &ArrayRef, seen: &[bool]) -> Result<ArrayRef> {
     let seen = NullBuffer::from_iter(seen.iter().copied());
     let nulls = NullBuffer::union(array.nulls(), Some(&seen));
-    let data = array.to_data().into_builder().nulls(nulls).build().map_err(internal)?;
-    Ok(arrow::array::make_array(data))
+    with_nulls(array, nulls)
 }
 
 impl States for Marked {

@@ -5,12 +5,10 @@ use super::parts::Parts;
 use super::rows::items;
 use super::{COMBINATOR, Combinator, count_error};
 use crate::agg::{States, take_first};
-use crate::expr::internal;
+use crate::func::array::lists_of;
 use crate::state::{Reader, put_u64};
 use arrow::array::{Array, ArrayRef, AsArray, ListArray};
-use arrow::buffer::OffsetBuffer;
 use olly_types::{Code, Error, Result, Type};
-use std::sync::Arc;
 
 pub const FOR_EACH: Combinator = Combinator {
     name: "ForEach",
@@ -95,11 +93,8 @@ impl States for ForEach {
     fn finish(&mut self, from: usize, to: usize) -> Result<ArrayRef> {
         self.grow(to);
         let groups = self.groups.get(from..to).unwrap_or_default();
-        let lengths = OffsetBuffer::from_lengths(groups.iter().map(Vec::len));
-        let places = groups.iter().flatten().copied().collect();
-        let values = self.parts.finish(places)?;
-        let field = olly_types::ty::carrier_field("item", &self.item);
-        Ok(Arc::new(ListArray::try_new(field, lengths, values, None).map_err(internal)?))
+        let values = self.parts.finish(groups.iter().flatten().copied().collect())?;
+        lists_of(&self.item, groups.iter().map(Vec::len), values)
     }
     fn drop_first(&mut self, n: usize) {
         take_first(&mut self.groups, n);

@@ -2,12 +2,13 @@
 //! arrays of values beside it, as a tuple of arrays (`sumMap(keys, values, …)`).
 
 use super::parts::Parts;
-use super::rows::{filter_rows, truth};
+use super::rows::filter_rows;
 use super::{COMBINATOR, Combinator, Combined, without_null};
 use crate::agg::groups::Seeded;
 use crate::agg::{States, take_first};
 use crate::expr::internal;
 use crate::expr::metered::{self, array_of};
+use crate::func::meeting;
 use crate::func::num::wides;
 use crate::func::num::{changed_floats, one_nan};
 use crate::state::{Reader, put_u64, put_value, take_value};
@@ -307,7 +308,7 @@ fn not_zero(column: &ArrayRef, array: &Type) -> Result<BooleanArray> {
     }
     match column.data_type() {
         t if t.is_decimal() => Ok(wides(column)?.into_iter().map(|v| Some(v != 0)).collect()),
-        _ => truth(column),
+        _ => meeting(column),
     }
 }
 

@@ -20,7 +20,6 @@ mod tuple;
 pub(super) use around::{Never, feeding, finishing, narrowing};
 pub use resolved::{Resolved, merging_or_null, resolve, resolve_call};
 pub(super) use rows::filter_rows;
-pub use rows::truth;
 
 use super::{Aggregate, AggregateNulls, Repeats, States, TypeName};
 use crate::func::how_many;

@@ -3,13 +3,12 @@
 use super::rows::filter_rows;
 use super::{COMBINATOR, Combinator};
 use crate::agg::States;
-use crate::expr::{internal, meter};
+use crate::expr::meter;
+use crate::func::array::lists_of;
 use crate::func::num::wides;
 use crate::state::{Reader, put_bytes};
-use arrow::array::{ArrayRef, BooleanArray, ListArray};
-use arrow::buffer::OffsetBuffer;
+use arrow::array::{ArrayRef, BooleanArray};
 use olly_types::{Code, Error, Result, Type, Value};
-use std::sync::Arc;
 
 pub const RESAMPLE: Combinator = Combinator {
     name: "Resample",
@@ -141,9 +140,7 @@ impl States for Resample {
         self.grow(to)?;
         let count = self.ranges.count;
         let values = self.inner.finish(from * count, to * count)?;
-        let field = olly_types::ty::carrier_field("item", &self.item);
-        let lengths = OffsetBuffer::from_lengths(std::iter::repeat_n(count, to - from));
-        Ok(Arc::new(ListArray::try_new(field, lengths, values, None).map_err(internal)?))
+        lists_of(&self.item, std::iter::repeat_n(count, to - from), values)
     }
     fn drop_first(&mut self, n: usize) {
         self.inner.drop_first(n * self.ranges.count);

@@ -115,37 +115,3 @@ fn spread(args: &[ArrayRef], groups: &[u32]) -> Result<(Vec<ArrayRef>, Vec<u32>)
     }
     Ok((items, spread.unwrap_or_default()))
 }
-
-/// Which numbers are not zero; NULL is false.
-pub fn truth(array: &ArrayRef) -> Result<BooleanArray> {
-    use arrow::datatypes::{self as at, DataType};
-    macro_rules! ints {
-        ($t:ty, $zero:expr) => {{
-            let a = array.as_primitive::<$t>();
-            BooleanArray::from_unary(a, |v| v != $zero)
-        }};
-    }
-    let out = match array.data_type() {
-        DataType::UInt8 => ints!(at::UInt8Type, 0),
-        DataType::UInt16 => ints!(at::UInt16Type, 0),
-        DataType::UInt32 => ints!(at::UInt32Type, 0),
-        DataType::UInt64 => ints!(at::UInt64Type, 0),
-        DataType::Int8 => ints!(at::Int8Type, 0),
-        DataType::Int16 => ints!(at::Int16Type, 0),
-        DataType::Int32 => ints!(at::Int32Type, 0),
-        DataType::Int64 => ints!(at::Int64Type, 0),
-        DataType::Float32 => ints!(at::Float32Type, 0.0),
-        DataType::Float64 => ints!(at::Float64Type, 0.0),
-        DataType::Dictionary(_, v) => {
-            let plain = arrow::compute::cast(array, v).map_err(internal)?;
-            return truth(&plain);
-        }
-        other => {
-            return Err(Error::new(Code::IllegalTypeOfArgument, format!("a column of {other} cannot be a condition")));
-        }
-    };
-    if out.null_count() == 0 {
-        return Ok(BooleanArray::new(out.values().clone(), None));
-    }
-    Ok(arrow::compute::prep_null_mask_filter(&out))
-}

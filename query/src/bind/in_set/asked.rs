@@ -3,7 +3,7 @@
 //! Invariant: a SELECT asks a query once for all left sides that need its rows in the same types, however often it names or writes it. So they have the same
 //! members, also where these are random, or the first of rows that tie.
 
-use super::kinds::{array_depth, is_numeric, is_time, is_whole, numbers_differ, same_moments, widened};
+use super::kinds::{array_depth, is_numeric, is_whole, numbers_differ, same_moments, widened};
 use super::{Binder, Scope, listed, set_type};
 use crate::bind::subquery::subquery_outer;
 use crate::bind::tuple_or_null::is_tuple_or_null;
@@ -190,7 +190,7 @@ impl Binder<'_> {
                 // The left side becomes the set's type; what does not fit is no member.
                 let whole = set_type(&p.ty).nullable_like(&p.ty);
                 let value = coerce(p.clone(), &whole, &self.env.context)?;
-                if is_time(&l) && is_time(&r) {
+                if l.is_temporal() && r.is_temporal() {
                     let ty = Type::nullable(r.clone());
                     args.push(crate::bind::call::typed_call("__timeMember", vec![value], ty, &self.env.context)?);
                     want.push(r);

@@ -28,10 +28,6 @@ pub(super) fn is_numeric(ty: &Type) -> bool {
     }
 }
 
-pub(super) fn is_time(ty: &Type) -> bool {
-    matches!(ty, Type::Date | Type::Date32 | Type::DateTime(_) | Type::DateTime64(..))
-}
-
 /// Types that differ in their time zone alone.
 pub(super) fn same_moments(a: &Type, b: &Type) -> bool {
     match (a, b) {

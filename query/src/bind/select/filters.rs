@@ -113,7 +113,16 @@ impl Binder<'_> {
     /// What `_partition_id` and `_partition_value` meet in all rows for which a condition `holds`, or else is false.
     fn of_partition<'q>(&self, plan: &Plan, e: &'q ast::Expr, holds: bool, s: &mut Scope<'q>) -> Result<Option<Expr>> {
         let read = columns_behind(e, s);
-        let is_meant = |name: &String| name.split('.').any(|n| matches!(n, "_partition_id" | "_partition_value"));
+        let is_declared = |word: &str| {
+            let mut all = s.sources.iter().flat_map(|source| source.columns.iter().map(move |c| (source, c)));
+            all.any(|(source, c)| c.name.split('.').next() == Some(word) && !self.is_virtual_in(source, c))
+        };
+        // Behind the name of a table, but not behind that of a column.
+        let is_meant = |name: &String| {
+            let words: Vec<&str> = name.split('.').collect();
+            let at = words.iter().position(|word| matches!(*word, "_partition_id" | "_partition_value"));
+            at.is_some_and(|at| !words.iter().take(at + 1).any(|word| is_declared(word)))
+        };
         if !read.iter().any(is_meant) {
             return Ok(None);
         }

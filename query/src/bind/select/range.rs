@@ -1,16 +1,13 @@
 //! `LIMIT [n] AFTER … [ALL] UNTIL …`. Its conditions are asked of the rows that reach it: behind DISTINCT, ORDER BY, LIMIT BY and WITH FILL.
 
 use super::{Binder, Scope};
+use crate::bind::case::flag;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::cut::{Count, Cut, Ends};
 use crate::plan::{Col, ColId, Plan};
 use crate::sql::ast;
-use olly_types::{Code, Error, Result, Type, Value};
+use olly_types::{Code, Error, Result, Type};
 use std::collections::HashMap;
-
-fn flag(is: bool) -> Expr {
-    Expr::literal(Value::UInt(u64::from(is)), Type::UInt8)
-}
 
 impl Binder<'_> {
     /// Whether a row opens a range, and whether it closes one; both are UInt8.

@@ -67,6 +67,12 @@ impl Writer {
         }
         match &e.kind {
             ExprKind::Literal(l) => write_literal(&mut self.out, l),
+            // Without their quotes `interval * d` and `ROWS unbounded PRECEDING` mean something else.
+            ExprKind::Identifier(parts)
+                if let ([name @ Ident { quoted: true, .. }], true) = (parts.as_slice(), operand) =>
+            {
+                self.ident_beside(name, &["INTERVAL", "UNBOUNDED"]);
+            }
             ExprKind::Identifier(parts) => self.compound(parts),
             ExprKind::Asterisk(a) => {
                 for q in &a.qualifier {

@@ -248,6 +248,13 @@ pub fn quote_ident(out: &mut String, s: &str) {
     write_quoted(out, s.as_bytes(), b'`');
 }
 
+/// [`quote_ident`] as a text of its own.
+pub fn quoted_ident(s: &str) -> String {
+    let mut out = String::new();
+    quote_ident(&mut out, s);
+    out
+}
+
 /// A name, in backticks if it needs them.
 pub fn write_ident(out: &mut String, s: &str) {
     if is_plain_ident(s) { out.push_str(s) } else { quote_ident(out, s) }

@@ -1,0 +1,26 @@
+-- Settings of formats hold where ClickHouse has them hold, parameters keep their bytes, and keys are hidden in every system table.
+SELECT * FROM format(TSV, 'e Array(Enum8(''a''=0,''b''=1))', '[''b'']') SETTINGS input_format_tsv_enum_as_number=1;
+SELECT * FROM format(CSV, 'e Array(Enum8(''a''=0,''b''=1))', '"[''b'']"') SETTINGS input_format_csv_enum_as_number=1;
+SELECT * FROM format(CSV, 'e Enum8(''a''=0,''b''=1)', 'b') SETTINGS input_format_csv_enum_as_number=1;
+SELECT * FROM format(CustomSeparated, 'e Enum8(''2''=1,''1''=2)', '1\n') SETTINGS input_format_tsv_enum_as_number=1;
+SELECT * FROM format(CustomSeparated, 'e Enum8(''2''=1,''1''=2)', '1\n') SETTINGS input_format_csv_enum_as_number=1, format_custom_escaping_rule='CSV';
+SELECT * FROM format(Regexp, 'e Enum8(''2''=1,''1''=2)', '1\n') SETTINGS input_format_tsv_enum_as_number=1, format_regexp='(.*)', format_regexp_escaping_rule='Escaped';
+SELECT * FROM format(JSONEachRow, '`n.a` Array(UInt8)', '{"N":{"a":[1]}}') SETTINGS input_format_import_nested_json=1;
+CREATE TABLE with_keys (m String, INDEX i encrypt('aes-128-ecb', m, 'SECRETSECRET1234') TYPE set(1), PROJECTION p (SELECT encrypt('aes-128-ecb', m, 'SECRETSECRET1234') ORDER BY m)) ENGINE = MergeTree PARTITION BY length(HMAC('sha256', m, 'SECRETSECRET1234')) ORDER BY HMAC('sha256', m, 'SECRETSECRET1234');
+SELECT partition_key, sorting_key, primary_key FROM system.tables WHERE database=currentDatabase() AND name='with_keys';
+SELECT expr FROM system.data_skipping_indices WHERE database=currentDatabase() AND table='with_keys';
+SELECT query FROM system.projections WHERE database=currentDatabase() AND table='with_keys';
+CREATE FUNCTION with_a_key AS x -> encrypt('aes-128-ecb', x, 'SECRETSECRET1234');
+SELECT create_query FROM system.functions WHERE name='with_a_key';
+DROP FUNCTION with_a_key;
+CREATE VIEW by_alias AS WITH 'aes-128-ecb' AS mode SELECT encrypt(mode, 'a', 'SECRETSECRET1234') x;
+CREATE VIEW by_parameter AS SELECT encrypt({m:String}, 'a', 'SECRETSECRET1234') x;
+SELECT name, create_table_query LIKE '%SECRET%' FROM system.tables WHERE database=currentDatabase() AND name IN ('by_alias', 'by_parameter') ORDER BY name;
+SET param_delimiter = '\\t';
+SELECT formatRow('CustomSeparated', 1, 2) x SETTINGS format_custom_field_delimiter={delimiter:String};
+SET param_bytes = '\xff';
+SELECT hex({bytes:String}) x;
+SELECT toJSONString(map('a',1)) x SETTINGS input_format_json_map_as_array_of_tuples=1;
+SELECT * FROM format(JSONEachRow, 's Array(Nullable(String)), m Map(String,Nullable(String))', '{"s":[""],"m":{"a":""}}') SETTINGS input_format_json_empty_as_default=1;
+SELECT * FROM format(JSONColumns, 'e Nullable(String)', '{"e":[""]}') SETTINGS input_format_json_empty_as_default=1;
+SELECT * FROM format(TSKV, 'a String', 'a=x\r\n') SETTINGS input_format_tsv_crlf_end_of_line=1;
