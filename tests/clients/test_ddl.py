@@ -229,6 +229,13 @@ def test_an_update_of_an_array_reaches_what_reads_its_nested_whole(db):
     assert db.query("SELECT n.days, first FROM t") == "['2']\t2\n"
 
 
+def test_a_column_called_interval_is_one_in_stored_texts_too(db):
+    db.query("CREATE TABLE t (`interval` Int32, d Int32, x Int32 DEFAULT `interval` * d) ENGINE = Memory")
+    db.query("CREATE VIEW v AS SELECT x, `interval` * d FROM t")
+    db.query("INSERT INTO t (`interval`, d) VALUES (2, 3)")
+    assert db.query("SELECT * FROM v") == "6\t6\n"
+
+
 def test_a_ttl_keeps_no_call_of_a_function_that_may_be_replaced(ask):
     ask("CREATE OR REPLACE FUNCTION a_day_later AS p -> p.began + INTERVAL 1 DAY")
     _, error = ask("CREATE TABLE t (x Tuple(began DateTime, n UInt8)) ENGINE = MergeTree ORDER BY () TTL a_day_later(x)")

@@ -7,6 +7,7 @@ import zlib
 from concurrent.futures import ThreadPoolExecutor
 
 import pyarrow as pa
+import pyarrow.parquet as pq
 import pytest
 
 from lib.server import QueryError
@@ -90,6 +91,19 @@ def test_a_default_reads_the_fields_of_a_file_by_their_names(db):
     db.query("""INSERT INTO FUNCTION file('lacking.raw', 'RawBLOB') SELECT '{"a":1,"b":2}'""", engine_file_truncate_on_insert=1)
     db.query("INSERT INTO filled (b, a, c) SELECT a, b, c FROM file('lacking.raw', JSONEachRow)")
     assert db.rows("SELECT * FROM filled") == [[2, 1, 12]]
+
+
+@pytest.mark.parametrize("row, ty, wanted", [({"i": {"u": b"0123456789abcdef"}}, "UUID", "30313233-3435-3637-3839-616263646566"),
+                                             ([{"i": {"u": b"0123456789abcdef"}}], "Array(UUID)", ["30313233-3435-3637-3839-616263646566"])])
+def test_a_field_of_a_field_is_read_as_its_column_wants_it(db, row, ty, wanted):
+    struct, data = pa.struct([("i", pa.struct([("u", pa.binary(16))]))]), pa.BufferOutputStream()
+    pq.write_table(pa.table({"c": pa.array([row], pa.list_(struct) if isinstance(row, list) else struct)}), data)
+    assert db.rows(f"SELECT * FROM format(Parquet, '`c.i.u` {ty}', unhex('{data.getvalue().to_pybytes().hex()}'))") == [[wanted]]
+
+
+def test_a_row_of_other_names_of_types_is_no_header(db):
+    """ClickHouse refuses it (117)."""
+    assert db.rows(r"SELECT * FROM format(CSV, 'name String, kind String', 'name,kind\ntext,char\nx,y\n')") == [["text", "char"], ["x", "y"]]
 
 
 def test_a_pattern_reads_many_files(db):

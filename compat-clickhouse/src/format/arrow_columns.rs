@@ -154,10 +154,21 @@ impl Wanted {
                 // Its NULL stays one, so that the column's own DEFAULT takes its place.
                 _ => optional(ty.base().clone(), true),
             };
-            Some((Some(Arc::from(name)), wanted))
+            Some((name.to_string(), wanted))
         };
-        let fields: Vec<_> = columns.iter().filter_map(field).collect();
-        let tuple = (!fields.is_empty()).then(|| Type::Tuple(fields.into()))?;
+        let mut fields: Vec<(String, Type)> = columns.iter().filter_map(field).collect();
+        let values = match column.data_type() {
+            DataType::List(item) | DataType::LargeList(item) | DataType::FixedSizeList(item, _) => item.data_type(),
+            other => other,
+        };
+        // So is a field whose own fields have them (`Span.Link.Id`).
+        for inner in if let DataType::Struct(all) = values { &all[..] } else { &[] } {
+            if !fields.iter().any(|(name, _)| self.reading.rules.same(name, inner.name())) {
+                fields.extend(self.of_fields(&fields, inner).map(|ty| (inner.name().clone(), ty)));
+            }
+        }
+        let tuple = (!fields.is_empty())
+            .then(|| Type::Tuple(fields.into_iter().map(|(name, ty)| (Some(name.into()), ty)).collect()))?;
         Some(if listed { Type::array(tuple) } else { tuple })
     }
 }

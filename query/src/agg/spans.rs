@@ -183,7 +183,8 @@ impl<T: Number> Whole for Crossings<T> {
             // At the same place intervals end before others begin.
             let ends = spans.iter().flat_map(|(start, end)| [(*start, 1i64), (*end, -1)]);
             let mut ends: Vec<(T, i64)> = ends.filter(|(at, _)| !at.is_nan()).collect();
-            ends.sort_by(|a, b| a.0.order(&b.0).then(a.1.cmp(&b.1)));
+            // -0 and 0 are one place.
+            ends.sort_by(|a, b| if a.0 == b.0 { a.1.cmp(&b.1) } else { a.0.order(&b.0) });
             let (mut open, mut most) = (0, (0, T::default()));
             for (at, step) in ends {
                 open += step;

@@ -193,7 +193,7 @@ impl Binder<'_> {
         s.resolving.push(column.to_string());
         let aliases = std::mem::take(&mut s.aliases);
         let lambdas = std::mem::take(&mut s.lambdas);
-        let lets = std::mem::take(&mut s.lets);
+        let (lets, passed) = (std::mem::take(&mut s.lets), std::mem::take(&mut s.passed));
         let items = std::mem::take(&mut s.items);
         let joins = (std::mem::take(&mut s.merged), std::mem::take(&mut s.changed), std::mem::take(&mut s.nulls));
         let modes = (std::mem::take(&mut s.marks), std::mem::replace(&mut s.plain, true));
@@ -204,7 +204,7 @@ impl Binder<'_> {
         s.sources = all;
         s.aliases = aliases;
         s.lambdas = lambdas;
-        s.lets = lets;
+        (s.lets, s.passed) = (lets, passed);
         s.items = items;
         (s.merged, s.changed, s.nulls) = joins;
         (s.marks, s.plain) = modes;

@@ -217,11 +217,10 @@ fn reads(query: &ast::Query, name: &str) -> bool {
                 ast::FromElement::Join(join) => {
                     table(&join.table) || matches!(&join.constraint, ast::JoinConstraint::On(e) if expr_reads(e, name))
                 }
-                ast::FromElement::ArrayJoin(_) => false,
+                ast::FromElement::ArrayJoin(join) => join.exprs.iter().any(|e| expr_reads(e, name)),
             })
     });
-    let conditions = select.prewhere.iter().chain(&select.filter).chain(&select.having);
-    ctes || from || select.projection.iter().chain(conditions).any(|e| expr_reads(e, name))
+    ctes || from || select.projection.iter().chain(crate::sql::walk::clauses(select)).any(|e| expr_reads(e, name))
 }
 
 fn expr_reads(e: &ast::Expr, name: &str) -> bool {

@@ -428,7 +428,9 @@ impl<'a> Columns<'a> {
         }
         super::fold::keeps(t, "RENAME", from)?;
         // Another column might get the name in the same statement.
-        let has_key = |query: &str| super::projection::projection_keys(query).1.iter().any(|key| reads(key, from));
+        let has_key = |query: &str| {
+            super::projection::projection_keys(query).1.iter().any(|key| reads_column(&t.columns, key, &column))
+        };
         if let Some(p) = t.projections.iter().find(|p| has_key(&p.query)) {
             let text = format!("Trying to ALTER RENAME {from} column which is a part of projection {}", p.name);
             return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
@@ -448,6 +450,13 @@ impl<'a> Columns<'a> {
         t.columns.iter_mut().filter_map(|c| c.default.as_mut()).try_for_each(renamed)?;
         t.columns.iter_mut().filter_map(|c| c.ttl.as_mut()).try_for_each(renamed)?;
         t.indexes.iter_mut().map(|i| &mut i.expression).try_for_each(renamed)?;
+        for index in t.indexes.iter_mut().filter(|index| index.family() == "text" && reads(&index.kind, from)) {
+            let mut kind = expression_of(&index.kind)?;
+            if let ast::ExprKind::Function(kind) = &mut kind.kind {
+                super::index::preprocessor(kind).into_iter().for_each(|e| rename_column(e, from, to, &others));
+            }
+            index.kind = format_expr(&kind);
+        }
         t.constraints.iter_mut().map(|c| &mut c.expression).try_for_each(renamed)?;
         t.earlier_ttls.iter_mut().try_for_each(|earlier| super::ttl::rename(&mut earlier.text, from, to, &others))?;
         super::ttl::rename(&mut t.ttl_text, from, to, &others)

@@ -182,6 +182,10 @@ fn of_column(c: &mut ast::ColumnDef) -> impl Iterator<Item = &mut ast::Expr> {
     c.default.iter_mut().flat_map(|default| &mut default.expr).chain(&mut c.ttl)
 }
 
+fn of_index(index: &mut ast::IndexDef) -> impl Iterator<Item = &mut ast::Expr> {
+    std::iter::once(&mut index.expr).chain(index.index_type.as_mut().and_then(super::index::preprocessor))
+}
+
 fn of_ttl(elements: &mut [ast::TtlElement]) -> impl Iterator<Item = &mut ast::Expr> {
     elements.iter_mut().flat_map(super::ttl::exprs)
 }
@@ -204,7 +208,7 @@ pub(super) fn inlined_table(env: &Arc<QueryEnv>, table: &ast::CreateTable) -> Re
     let mut table = table.clone();
     if let Some(e) = &mut table.elements {
         inline(env, e.columns.iter_mut().flat_map(of_column).chain(&mut e.primary_key))?;
-        inline(env, e.indexes.iter_mut().map(|i| &mut i.expr).chain(e.constraints.iter_mut().map(|c| &mut c.expr)))?;
+        inline(env, e.indexes.iter_mut().flat_map(of_index).chain(e.constraints.iter_mut().map(|c| &mut c.expr)))?;
         for default in e.columns.iter_mut().filter_map(|c| c.default.as_mut()?.expr.as_mut()) {
             each_part(default, &mut |part| settle_name(env, part));
         }
@@ -227,7 +231,7 @@ pub(super) fn inlined_alter(env: &QueryEnv, alter: &ast::AlterTable) -> Result<a
             AddColumn { column, .. } | ModifyColumn { column, .. } => inline(env, of_column(column))?,
             ModifyOrderBy { expr } | ModifySampleBy { expr } => inline(env, [expr])?,
             ModifyTtl { ttl } => inline(env, of_ttl(ttl))?,
-            AddIndex { index, .. } => inline(env, [&mut index.expr])?,
+            AddIndex { index, .. } => inline(env, of_index(index))?,
             AddConstraint { constraint, .. } | ModifyConstraint { constraint, .. } => {
                 inline(env, [&mut constraint.expr])?;
             }

@@ -48,6 +48,16 @@ const TOKENIZERS: &[&str] = &[
 /// Bytes of the largest filter of tokens.
 const FILTER_BYTES: u64 = 1 << 30;
 
+/// What the type of a text index has behind `preprocessor =`: of its options the one that reads a column.
+pub(super) fn preprocessor(kind: &mut ast::FunctionCall) -> Option<&mut ast::Expr> {
+    kind.args.iter_mut().find_map(|option| match &mut option.kind {
+        ast::ExprKind::Function(equals) if format_expr(equals.args.first()?) == "preprocessor" => {
+            equals.args.get_mut(1)
+        }
+        _ => None,
+    })
+}
+
 /// The definition of an index over a table's columns, beside the `others` that it has.
 ///
 /// # Errors

@@ -442,8 +442,8 @@ fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, col
         let ty = quote(&column.ty.to_string());
         // No comparison tells -0 from 0, and states have none.
         let in_all = column.ty.is_or_holds(|ty| ty.base().is_float() || matches!(ty, Type::AggregateFunction(_)));
-        let value = expression_of(text)?;
-        let text = text_by_itself(&value)?;
+        let text = text_by_itself(&expression_of(text)?)?;
+        let value = expression_of(&text)?;
         let differs = if in_all { "1".to_string() } else { format!("CAST({text}, {ty}) IS DISTINCT FROM {own}") };
         let filter = expression_of(&differs)?;
         b.changed(now, &meant.values, &filter, &[(column.id, &value)], Readers::Stay).map(Some)

@@ -66,6 +66,11 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
         if let Some(table) = present.as_ref().filter(|_| !r.exchange) {
             super::dependents::none_of(env, std::slice::from_ref(table))?;
         }
+        for (table, name) in [(&present, &to), (&other, &from)] {
+            table
+                .iter()
+                .try_for_each(|table| super::create::may_be_called(table.engine, &name.database, &name.name))?;
+        }
         if r.exchange {
             [&from, &to].into_iter().try_for_each(|table| replica::alone(env, table, "EXCHANGE"))?;
         }

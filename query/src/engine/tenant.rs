@@ -201,6 +201,9 @@ impl TenantView {
                             return Err(denied("rename", &t.database, &t.name));
                         }
                     }
+                    if !self.operator() && *to.database == *SHARED_DATABASE {
+                        self.make_default().await?;
+                    }
                     full.push((self.full_ref(from)?, self.full_ref(to)?));
                 }
                 CatalogCommand::RenameTables { moves: full, exchange }

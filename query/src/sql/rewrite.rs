@@ -139,6 +139,22 @@ pub fn is_current_database(e: &Expr) -> bool {
     matches!(&e.kind, ExprKind::Function(f) if f.args.is_empty() && names.iter().any(|name| f.name.eq_ignore_ascii_case(name)))
 }
 
+/// Gives a table function that is `merge`, or reads one as `loop` and `remote` do, this database in the place of the session's.
+fn qualify_merge(f: &mut FunctionCall, database: &str) {
+    if let Some(first) =
+        f.args.first().filter(|first| f.name == "merge" && (f.args.len() == 1 || is_current_database(first)))
+    {
+        let kind = ExprKind::Literal(Literal::String(database.into()));
+        let name = Expr { kind, alias: None, span: first.span, depth: 1, parenthesized: false };
+        f.args.splice(..usize::from(f.args.len() > 1), [name]);
+    }
+    for arg in &mut f.args {
+        if let ExprKind::Function(inner) = &mut arg.kind {
+            qualify_merge(inner, database);
+        }
+    }
+}
+
 struct Walk<'a> {
     /// None: names stay as they are.
     database: Option<&'a str>,
@@ -254,18 +270,10 @@ impl<'a> Walk<'a> {
             TableExprKind::Subquery(q) => self.query(q),
             TableExprKind::Function(f) => {
                 let is_own = crate::bind::TABLE_FUNCTIONS.iter().any(|name| f.name.eq_ignore_ascii_case(name));
-                match (self.database, f.args.first().map(|e| (e.span, is_current_database(e)))) {
-                    (Some(database), Some((span, is_current)))
-                        if f.name == "merge" && (is_current || f.args.len() == 1) =>
-                    {
-                        let kind = ExprKind::Literal(Literal::String(database.into()));
-                        let name = Expr { kind, alias: None, span, depth: 1, parenthesized: false };
-                        f.args.splice(..usize::from(f.args.len() > 1), [name]);
-                    }
+                match self.database {
+                    Some(database) if is_own => qualify_merge(f, database),
                     // A view with parameters.
-                    (Some(database), _) if !is_own && (self.is_table)(&f.name) => {
-                        f.name = format!("{database}.{}", f.name)
-                    }
+                    Some(database) if (self.is_table)(&f.name) => f.name = format!("{database}.{}", f.name),
                     _ => {}
                 }
                 f.args.iter_mut().for_each(|e| self.expr(e));

@@ -43,6 +43,32 @@ fn transformers<'a>(list: &'a [Transformer], f: &mut dyn FnMut(&'a Expr)) {
     }
 }
 
+/// The expressions of a SELECT's clauses behind its FROM, but for those of INTERPOLATE, which has names of its own.
+pub fn clauses(select: &Select) -> Vec<&Expr> {
+    let mut all: Vec<&Expr> =
+        [&select.prewhere, &select.filter, &select.having, &select.qualify].into_iter().flatten().collect();
+    match select.group_by.as_ref().map(|g| &g.kind) {
+        Some(GroupByKind::Keys(keys) | GroupByKind::Rollup(keys) | GroupByKind::Cube(keys)) => all.extend(keys),
+        Some(GroupByKind::GroupingSets(sets)) => all.extend(sets.iter().flatten()),
+        Some(GroupByKind::All) | None => {}
+    }
+    if let Some(OrderBy::Items { items, .. }) = &select.order_by {
+        all.extend(items.iter().map(|item| &item.expr));
+        all.extend(
+            items.iter().flat_map(|item| &item.fill).flat_map(|f| [&f.from, &f.to, &f.step, &f.staleness]).flatten(),
+        );
+    }
+    for (_, window) in &select.windows {
+        all.extend(window.partition_by.iter().chain(window.order_by.iter().map(|item| &item.expr)));
+    }
+    if let Some(limit_by) = &select.limit_by {
+        all.extend(limit_by.by.iter().flatten().chain([&limit_by.limit]).chain(&limit_by.offset));
+    }
+    all.extend(select.range.iter().flat_map(|range| [&range.after, &range.until]).flatten());
+    all.extend([&select.limit, &select.offset].into_iter().flatten());
+    all
+}
+
 /// The first call in the tree of `e`, outer ones first, that is `wanted`. Not in subqueries.
 pub fn find_call<'a>(e: &'a Expr, wanted: &dyn Fn(&FunctionCall) -> bool) -> Option<&'a FunctionCall> {
     if let ExprKind::Function(f) = &e.kind

@@ -116,10 +116,11 @@ fn by_states(call: &Resolved, rows: &Rows<'_>) -> Result<ArrayRef> {
         let longest = u64::from(different.last().map_or(0, |end| end - start));
         let all: u64 = different.iter().map(|end| u64::from(end - start)).sum();
         // Floats that are added step by step have other digits than the same at once.
-        let shows_steps = different.len() > 1 && results.lanes.is_some_and(|lanes| longest >= lanes as u64);
+        let adds_steps = results.lanes.is_some_and(|lanes| longest >= lanes as u64);
+        let shows_steps = different.len() > 1 && (adds_steps || call.is_changed_by_results());
         if all <= longest * SHORT && !shows_steps {
             different.iter().try_for_each(|end| results.frame(start, *end))?;
-        } else if call.is_dear_to_copy() || call.is_rounded_by_merges() {
+        } else if call.is_dear_to_copy() || call.is_rounded_by_merges() || call.is_changed_by_results() {
             results.growing_unmerged(start, &different)?;
         } else {
             results.growing(start, &different)?;

@@ -10,7 +10,7 @@ use olly_types::ty::IntervalUnit;
 use olly_types::{Code, Error, Result, Type, Value};
 
 fn is_number(ty: &Type) -> bool {
-    ty.is_number() && *ty != Type::Bool || ty.is_decimal() || ty.is_wide_integer()
+    ty.is_number() && *ty != Type::Bool || ty.is_decimal() || ty.is_wide()
 }
 
 fn is_time(ty: &Type) -> bool {
@@ -52,7 +52,7 @@ fn length(name: &str, parameters: &[Value]) -> Result<f64> {
 fn floats(call: &Resolved, rows: &[ArrayRef], i: usize) -> Result<Vec<f64>> {
     let missing = || Error::new(Code::LogicalError, format!("argument {i} of {} is missing", call.name));
     let column = rows.get(i).ok_or_else(missing)?;
-    if let Some(ty) = call.types.get(i).map(|ty| ty.base().unnamed()).filter(|ty| ty.is_wide_integer()) {
+    if let Some(ty) = call.types.get(i).map(|ty| ty.base().unnamed()).filter(|ty| ty.is_wide()) {
         return crate::func::wide::floats(column, ty);
     }
     let mut values: Vec<f64> = natives(column)?;

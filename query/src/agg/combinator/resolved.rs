@@ -53,7 +53,14 @@ impl Resolved {
     }
     /// Whether a state that is merged into an empty one may give other digits than itself.
     pub fn is_rounded_by_merges(&self) -> bool {
-        self.function.base().name == "sumKahan"
+        let name = self.function.base().name;
+        name == "sumKahan" || name.ends_with("Stable")
+    }
+    /// Whether its state is compressed for each result, so that later ones depend on which were asked for.
+    pub fn is_changed_by_results(&self) -> bool {
+        let name = self.function.base().name;
+        (name.contains("TDigest") || name.ends_with("GK"))
+            && !self.result.is_or_holds(|t| matches!(t, Type::AggregateFunction(_)))
     }
     /// Whether it takes the items of arrays, of which only the first of equal ones matters.
     pub fn skips_repeated_items(&self) -> bool {

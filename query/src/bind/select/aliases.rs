@@ -147,22 +147,7 @@ pub(super) fn collect<'q>(
     // The list's own expressions first: they are the ones that are found under their names.
     let mut clauses: Vec<&'q ast::Expr> = sel.projection.iter().collect();
     clauses.extend(with);
-    clauses.extend([&sel.prewhere, &sel.filter, &sel.having, &sel.qualify].into_iter().flatten());
-    match sel.group_by.as_ref().map(|g| &g.kind) {
-        Some(ast::GroupByKind::Keys(k) | ast::GroupByKind::Rollup(k) | ast::GroupByKind::Cube(k)) => clauses.extend(k),
-        Some(ast::GroupByKind::GroupingSets(sets)) => clauses.extend(sets.iter().flatten()),
-        Some(ast::GroupByKind::All) | None => {}
-    }
-    if let Some(ast::OrderBy::Items { items, .. }) = &sel.order_by {
-        clauses.extend(items.iter().map(|o| &o.expr));
-    }
-    for (_, window) in &sel.windows {
-        clauses.extend(window.partition_by.iter().chain(window.order_by.iter().map(|o| &o.expr)));
-    }
-    if let Some(by) = sel.limit_by.as_ref().and_then(|l| l.by.as_ref()) {
-        clauses.extend(by);
-    }
-    clauses.extend(sel.range.iter().flat_map(|range| [&range.after, &range.until]).flatten());
+    clauses.extend(crate::sql::walk::clauses(sel));
     // (expression, the lambda in which it stands), the next one last.
     let mut stack: Vec<(&'q ast::Expr, Option<*const ast::Lambda>)> =
         clauses.into_iter().rev().map(|e| (e, None)).collect();

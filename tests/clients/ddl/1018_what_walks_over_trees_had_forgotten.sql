@@ -1,0 +1,21 @@
+-- Preprocessors of text indexes follow RENAME and outlive functions; inner table functions, later clauses and passed lambdas are looked at too.
+CREATE TABLE renamed_preprocessor (k UInt32, s String, INDEX i s TYPE text(tokenizer = splitByNonAlpha, preprocessor = lower(s))) ENGINE = MergeTree ORDER BY k;
+INSERT INTO renamed_preprocessor VALUES (1,'Hello World');
+ALTER TABLE renamed_preprocessor RENAME COLUMN s TO z;
+SELECT count() FROM renamed_preprocessor WHERE hasToken(z,'hello');
+CREATE FUNCTION own_lower AS x -> lower(x);
+CREATE TABLE function_in_preprocessor (k UInt32, s String, INDEX i s TYPE text(tokenizer = splitByNonAlpha, preprocessor = own_lower(s))) ENGINE = MergeTree ORDER BY k;
+INSERT INTO function_in_preprocessor VALUES (1,'Hello World');
+DROP FUNCTION own_lower;
+SELECT count() FROM function_in_preprocessor WHERE hasAnyTokens(s,'hello');
+CREATE TABLE merged_source (k UInt8) ENGINE = Memory;
+CREATE VIEW inner_merge AS SELECT * FROM loop(merge('^merged_source$')) LIMIT 1;
+SELECT as_select FROM system.tables WHERE database = currentDatabase() AND name = 'inner_merge';
+CREATE TABLE named_as_cte (n UInt64) ENGINE = Memory;
+INSERT INTO named_as_cte VALUES (2);
+WITH RECURSIVE named_as_cte AS (SELECT toUInt64(1) AS n UNION ALL SELECT m+1 FROM (SELECT number AS m FROM numbers(3)) QUALIFY m IN (SELECT n FROM named_as_cte)) SELECT * FROM named_as_cte ORDER BY n;
+CREATE TABLE passed_lambda (k UInt8, a ALIAS abs(k)) ENGINE = MergeTree ORDER BY k;
+INSERT INTO passed_lambda VALUES (1);
+WITH abs -> abs(1) + a AS g, e -> 50 AS h SELECT g(h) FROM passed_lambda;
+CREATE TABLE projection_namesake (k UInt8, http String, `http.status` UInt16, PROJECTION p (SELECT k, http.status ORDER BY http.status)) ENGINE = MergeTree ORDER BY k;
+ALTER TABLE projection_namesake RENAME COLUMN http TO h;
