@@ -3,8 +3,7 @@
 //! Invariant: a reader never reads past its slice and never allocates by a length it has not checked against the bytes left.
 
 use crate::error::{Error, Result};
-use olly_types::varint::put_varint;
-use olly_types::varint::{unzigzag, zigzag};
+use olly_types::varint::{put_varint, unzigzag, zigzag};
 
 /// Appends to a byte vector.
 pub(crate) trait Put {

@@ -229,6 +229,14 @@ def test_an_update_of_an_array_reaches_what_reads_its_nested_whole(db):
     assert db.query("SELECT n.days, first FROM t") == "['2']\t2\n"
 
 
+def test_a_time_does_not_wrap_where_only_those_in_an_array_cannot_be_widened(db):
+    """ClickHouse loses the row."""
+    db.query("CREATE TABLE t (d DateTime, a Array(DateTime)) ORDER BY d TTL d + INTERVAL 100 YEAR + toIntervalSecond(a[1] % 60)")
+    db.query("INSERT INTO t VALUES ('2020-01-01 00:00:00', [5])")
+    db.query("OPTIMIZE TABLE t FINAL")
+    assert db.query("SELECT count() FROM t") == "1\n"
+
+
 def test_a_column_called_interval_is_one_in_stored_texts_too(db):
     db.query("CREATE TABLE t (`interval` Int32, d Int32, x Int32 DEFAULT `interval` * d) ENGINE = Memory")
     db.query("CREATE VIEW v AS SELECT x, `interval` * d FROM t")

@@ -101,11 +101,6 @@ def test_a_field_of_a_field_is_read_as_its_column_wants_it(db, row, ty, wanted):
     assert db.rows(f"SELECT * FROM format(Parquet, '`c.i.u` {ty}', unhex('{data.getvalue().to_pybytes().hex()}'))") == [[wanted]]
 
 
-def test_a_row_of_other_names_of_types_is_no_header(db):
-    """ClickHouse refuses it (117)."""
-    assert db.rows(r"SELECT * FROM format(CSV, 'name String, kind String', 'name,kind\ntext,char\nx,y\n')") == [["text", "char"], ["x", "y"]]
-
-
 def test_a_pattern_reads_many_files(db):
     for number in range(3):
         db.query(f"INSERT INTO FUNCTION file('many_{number}.csv', 'CSV', 'x UInt8') VALUES ({number}), ({number + 10})", engine_file_truncate_on_insert=1)

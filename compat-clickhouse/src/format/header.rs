@@ -3,7 +3,7 @@
 use super::read::Rows;
 use super::{Format, Head, Kind};
 use olly_types::text::Cursor;
-use olly_types::{Result, Type};
+use olly_types::{Code, Error, Result, Type};
 
 /// U+FEFF, with which some programs begin each file.
 pub const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
@@ -41,7 +41,7 @@ pub fn read_header(
     mut texts: impl FnMut(&mut Cursor<'_>) -> Result<Vec<String>>,
 ) -> Result<Option<Header>> {
     if !names {
-        return Ok(if detects { detect(c, rows, texts) } else { None });
+        return if detects { detect(c, rows, texts) } else { Ok(None) };
     }
     Ok(Some((texts(c)?, if types { Some(texts(c)?) } else { None })))
 }
@@ -52,21 +52,28 @@ fn detect(
     c: &mut Cursor<'_>,
     rows: &Rows,
     mut texts: impl FnMut(&mut Cursor<'_>) -> Result<Vec<String>>,
-) -> Option<Header> {
+) -> Result<Option<Header>> {
     let start = c.position();
     let names = |row: &Vec<String>| {
         row.iter().all(|name| rows.find(name).is_some()) || rows.columns.iter().all(|(name, _)| row.contains(name))
     };
     let Some(names) = texts(c).ok().filter(names) else {
         c.seek(start);
-        return None;
+        return Ok(None);
     };
     let second = c.position();
-    // As they are printed: `text` and `char` are names of String too, and far likelier to be data.
-    let is_type = |name: &String| Type::parse(name).is_ok_and(|ty| ty.to_string() == *name);
-    let types = texts(c).ok().filter(|row| row.iter().all(is_type));
+    let types = texts(c).ok().filter(|row| row.iter().all(|name| Type::parse(name).is_ok()));
     if types.is_none() {
         c.seek(second);
     }
-    Some((names, types))
+    // `text` and `char` are names of String too, and may as well be a row.
+    let is_doubtful =
+        |name: &&String| Type::parse(name).is_ok_and(|ty| ty.to_string().replace(' ', "") != name.replace(' ', ""));
+    if let Some(name) = types.iter().flatten().find(is_doubtful).filter(|_| rows.options.with_types_use_header) {
+        let text = format!(
+            "'{name}' in the second row may be a type or a value: name the format …WithNames or …WithNamesAndTypes"
+        );
+        return Err(Error::new(Code::IncorrectData, text));
+    }
+    Ok(Some((names, types)))
 }

@@ -2,8 +2,7 @@
 
 use hyper::HeaderMap;
 use olly_query::engine::Settings;
-use olly_types::text::parameter_text;
-use olly_types::text::read_any_base64;
+use olly_types::text::{parameter_text, read_any_base64};
 use olly_types::{Code, Error, Result};
 use std::borrow::Cow;
 

@@ -4,8 +4,7 @@ use super::packet::{MAX_NAME, MAX_TEXT};
 use crate::input::{Input, read_array, read_string, read_u8, read_utf8, read_varint};
 use olly_query::engine::ClientVersion;
 use olly_query::settings::{self, Kind};
-use olly_types::text::parameter_text;
-use olly_types::text::{Cursor, read_quoted_string};
+use olly_types::text::{Cursor, parameter_text, read_quoted_string};
 use olly_types::{Code, Error, Result};
 
 /// A client's query.

@@ -179,7 +179,7 @@ impl Heaviest {
     }
 }
 
-/// How often each time was met. State: a byte of [`HEAVIEST`], and pairs by ascending time.
+/// How often each time was met. State: a byte of [`HEAVIEST`], and pairs of a time and a count; by ascending time where it is saved.
 #[derive(Default)]
 struct Timings {
     /// Times with counts. Beside `dense` it has only the times whose count was 0 once: they were met all the same.

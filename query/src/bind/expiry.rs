@@ -10,8 +10,7 @@ use crate::exec::QueryEnv;
 use crate::expr::{Expr, may_fail, of_ttl};
 use crate::plan::{Bound, Plan};
 use crate::sql::display::{format_expr, quoted_ident};
-use crate::sql::rewrite::for_each_child;
-use crate::sql::rewrite::is_within;
+use crate::sql::rewrite::{for_each_child, is_within};
 use crate::sql::{ast, expression_of};
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
 use olly_types::text::quote;
@@ -96,36 +95,37 @@ fn seconds(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> String
 /// The text of such a time as a DateTime64 of seconds.
 pub(super) fn moment(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> String {
     let columns = super::visible(&table.columns);
-    let mut wide = time.clone();
-    widen(&Binder::new(env, None), &mut wide, &columns);
-    if *env.context.time_zone != *crate::time::SERVER.name()
-        && let Ok(server) = env.as_of_server()
-    {
-        let server = Arc::new(server);
-        begin_days(&Binder::new(&server, None), &mut wide, &columns);
-    }
-    // A few functions take no wide times.
-    let is_typed = Binder::new(env, None).standalone(&wide, &columns).is_ok();
-    let time = format_expr(if is_typed { &wide } else { time });
+    let is_elsewhere = *env.context.time_zone != *crate::time::SERVER.name();
+    let server = is_elsewhere.then(|| env.as_of_server().ok().map(Arc::new)).flatten();
+    // A few functions take no wide times: as many as can be are widened.
+    let wide = [widened, widened_alone].into_iter().find_map(|wider: fn(&Type) -> Type| {
+        let mut wide = time.clone();
+        widen(&Binder::new(env, None), &mut wide, &columns, wider);
+        if let Some(server) = &server {
+            begin_days(&Binder::new(server, None), &mut wide, &columns);
+        }
+        Binder::new(env, None).standalone(&wide, &columns).is_ok().then_some(wide)
+    });
+    let time = format_expr(wide.as_ref().unwrap_or(time));
     // A day begins in the server's zone, whoever asks.
     format!("toDateTime64({time}, 0, '{}')", crate::time::SERVER.name())
 }
 
-/// Makes Date32 of the Dates that an expression reads of its columns, and DateTime64 of the DateTimes: what is added to them does not wrap then.
-fn widen(binder: &Binder<'_>, e: &mut ast::Expr, columns: &[(String, Type)]) {
+/// Gives what an expression reads of its columns `wider` types: what is added to their times does not wrap then.
+fn widen(binder: &Binder<'_>, e: &mut ast::Expr, columns: &[(String, Type)], wider: fn(&Type) -> Type) {
     match &mut e.kind {
         ast::ExprKind::Identifier(_) => {}
         ast::ExprKind::Lambda(lambda) => {
             let free = beside_parameters(lambda, columns);
-            return widen(binder, &mut lambda.body, &free);
+            return widen(binder, &mut lambda.body, &free, wider);
         }
-        _ => return for_each_child(e, &mut |e| widen(binder, e, columns)),
+        _ => return for_each_child(e, &mut |e| widen(binder, e, columns, wider)),
     }
     let Ok(Expr { ty, .. }) = binder.standalone(e, columns) else { return };
     let text = match ty.base() {
         Type::Date => format!("toDate32({})", format_expr(e)),
         Type::DateTime(_) => format!("toDateTime64({}, 0)", format_expr(e)),
-        _ if widened(&ty) != ty => format!("CAST({}, {})", format_expr(e), quote(&widened(&ty).to_string())),
+        _ if wider(&ty) != ty => format!("CAST({}, {})", format_expr(e), quote(&wider(&ty).to_string())),
         _ => return,
     };
     if let Ok(wide) = expression_of(&text) {
@@ -138,19 +138,24 @@ fn beside_parameters(lambda: &ast::Lambda, columns: &[(String, Type)]) -> Vec<(S
     columns.iter().filter(|(name, _)| !lambda.params.iter().any(|own| is_within(name, &own.value))).cloned().collect()
 }
 
-/// A type with such times at any depth.
+/// A type with Date32 for Date and DateTime64 for DateTime, at any depth.
 fn widened(ty: &Type) -> Type {
     match ty {
         _ if !ty.is_or_holds(|own| matches!(own.base(), Type::Date | Type::DateTime(_))) => ty.clone(),
         Type::Date => Type::Date32,
         Type::DateTime(zone) => Type::DateTime64(0, zone.clone()),
         Type::Nullable(own) => Type::nullable(widened(own)),
-        Type::LowCardinality(own) => widened(own),
+        Type::LowCardinality(own) | Type::SimpleAggregateFunction(_, own) | Type::Nested(own) => widened(own),
         Type::Array(item) => Type::array(widened(item)),
         Type::Map(key, value) => Type::map(widened(key), widened(value)),
         Type::Tuple(elements) => Type::Tuple(elements.iter().map(|(name, ty)| (name.clone(), widened(ty))).collect()),
         other => other.clone(),
     }
+}
+
+/// The same, but not inside of arrays, tuples and maps.
+fn widened_alone(ty: &Type) -> Type {
+    if ty.base().is_temporal() { widened(ty) } else { ty.clone() }
 }
 
 /// Gives the days of which an expression makes times (`toDateTime(d)`, `d + INTERVAL 1 HOUR`) their beginning in the server's zone,

@@ -70,14 +70,12 @@ impl<'a> Binder<'a> {
         }
         self.env.counters.used.note(Used::Call, &f.name);
         let lower = f.name.to_ascii_lowercase();
-        // Earlier builds took these names in any case.
-        let is_in = f.args.len() == 2 && (crate::sql::rewrite::is_membership(&f.name) || f.form.is_stored());
         match lower.as_str() {
-            "in" | "notin" | "globalin" | "globalnotin" if is_in => {
+            "in" | "notin" | "globalin" | "globalnotin" if f.args.len() == 2 => {
                 return self.in_call(f, lower.contains("not"), false, s);
             }
             // Sets have no NULL, and these say so instead of NULL. Among members that are computed it is a value.
-            "nullin" | "notnullin" | "globalnullin" | "globalnotnullin" if is_in => {
+            "nullin" | "notnullin" | "globalnullin" | "globalnotnullin" if f.args.len() == 2 => {
                 let negated = lower.contains("not");
                 let found = self.in_call(f, negated, true, s)?;
                 let otherwise = Expr::literal(Value::UInt(u64::from(negated)), Type::UInt8);

@@ -1,7 +1,6 @@
 //! Columns that tables have beside those they declare, and that no `*` shows: `_table`, `_partition_id` and others.
 
-use super::shards;
-use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast};
+use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast, shards};
 use crate::engine::ShownPart;
 use crate::exec::merged::is_read_by_parts;
 use crate::expr::Expr;

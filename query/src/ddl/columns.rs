@@ -290,10 +290,16 @@ pub(super) fn kept_text(env: &QueryEnv, e: &ast::Expr) -> String {
 }
 
 fn qualified(env: &QueryEnv, e: &ast::Expr) -> ast::Expr {
-    let is_set = |name: &str| env.shared.catalog.table(&env.database, name).is_some_and(|t| t.engine == Engine::Set);
     let mut e = e.clone();
-    qualify_part(&mut e, &env.database, &is_set);
+    qualify_sets(env, &env.database, &mut e);
     e
+}
+
+/// Gives the names behind IN this database, where it has such a table of engine Set.
+pub(super) fn qualify_sets(env: &QueryEnv, database: &str, e: &mut ast::Expr) {
+    qualify_part(e, database, &|name| {
+        env.shared.catalog.table(database, name).is_some_and(|t| t.engine == Engine::Set)
+    });
 }
 
 /// Binds those of a statement's expressions that the table got as defaults and checks. Their kept texts are spared the refusals of

@@ -181,7 +181,8 @@ fn needed_by(dependent: &TableSchema) -> Vec<TableRef> {
         Engine::Dictionary | Engine::DictionaryTable => wanted = read_by(query),
         _ => {}
     }
-    let looks_up = |text: &str| ["dict", "joinGet", " IN ", "in(", "In("].iter().any(|word| text.contains(word));
+    let looks_up =
+        |text: &str| ["dict", "joinGet", " IN ", "in(", "In(", "IN(", "iN("].iter().any(|word| text.contains(word));
     // Of the default that a column had in an earlier type only what NULL became is still computed.
     let present = dependent.columns.iter().filter(|c| !dependent.is_former(c.id));
     let for_null = |c| super::older_rows::in_place_of_null(dependent, c).map(|(_, text)| text);

@@ -226,14 +226,20 @@ pub(super) fn inlined_table(env: &Arc<QueryEnv>, table: &ast::CreateTable) -> Re
 pub(super) fn inlined_alter(env: &QueryEnv, alter: &ast::AlterTable) -> Result<ast::AlterTable> {
     use ast::AlterCommand::*;
     let mut alter = alter.clone();
+    // A table behind IN is a neighbour of the one that is changed, whatever the session's database.
+    let database = alter.name.database.as_ref().map_or_else(|| env.database.to_string(), |own| own.value.clone());
     for command in &mut alter.commands {
         match command {
-            AddColumn { column, .. } | ModifyColumn { column, .. } => inline(env, of_column(column))?,
+            AddColumn { column, .. } | ModifyColumn { column, .. } => {
+                inline(env, of_column(column))?;
+                of_column(column).for_each(|e| super::columns::qualify_sets(env, &database, e));
+            }
             ModifyOrderBy { expr } | ModifySampleBy { expr } => inline(env, [expr])?,
             ModifyTtl { ttl } => inline(env, of_ttl(ttl))?,
             AddIndex { index, .. } => inline(env, of_index(index))?,
             AddConstraint { constraint, .. } | ModifyConstraint { constraint, .. } => {
                 inline(env, [&mut constraint.expr])?;
+                super::columns::qualify_sets(env, &database, &mut constraint.expr);
             }
             ModifySetting { settings } => super::table_settings::give_values(env, settings)?,
             _ => {}

@@ -23,7 +23,7 @@ use crate::insert::{blank, nested_of};
 use crate::sql::ast::{self, AlterCommand};
 use crate::sql::display::{format_alter_command, quoted_ident};
 use crate::sql::expression_of;
-use crate::sql::rewrite::text_by_itself;
+use crate::sql::rewrite::beside_columns;
 use olly_types::partition::Partitions;
 use olly_types::port::{Settle, Settled};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, Folding, TableSchema};
@@ -267,7 +267,8 @@ fn read_by_subqueries(b: &Binder<'_>, table: &TableSchema) -> Vec<Vec<ColumnId>>
 fn of_whole_keys(table: &TableSchema, filter: &ast::Expr) -> Result<Option<ast::Expr>> {
     let Some(keys) = crate::bind::unique_keys(table) else { return Ok(None) };
     let keys = keys.iter().map(|key| quoted_ident(key)).collect::<Vec<_>>().join(", ");
-    let (database, name, filter) = (quoted_ident(&table.database), quoted_ident(&table.name), text_by_itself(filter)?);
+    let (database, name, filter) =
+        (quoted_ident(&table.database), quoted_ident(&table.name), beside_columns([filter], &table.columns)?.concat());
     let text = format!("({keys}) IN (SELECT {keys} FROM {database}.{name} WHERE {filter})");
     Ok(Some(crate::sql::parse_expression(text.as_bytes(), crate::sql::ParseOptions::restated())?))
 }
@@ -442,7 +443,7 @@ fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, col
         let ty = quote(&column.ty.to_string());
         // No comparison tells -0 from 0, and states have none.
         let in_all = column.ty.is_or_holds(|ty| ty.base().is_float() || matches!(ty, Type::AggregateFunction(_)));
-        let text = text_by_itself(&expression_of(text)?)?;
+        let text = beside_columns([&expression_of(text)?], std::slice::from_ref(column))?.concat();
         let value = expression_of(&text)?;
         let differs = if in_all { "1".to_string() } else { format!("CAST({text}, {ty}) IS DISTINCT FROM {own}") };
         let filter = expression_of(&differs)?;

@@ -5,15 +5,14 @@
 use super::alter::{altered, of_rows};
 use super::columns::refuse;
 use super::create::{definition, fill_table, unfinished_name};
-use super::mutate::takes_mutations;
-use super::mutate::updates;
+use super::mutate::{takes_mutations, updates};
 use crate::bind::changed::made_of;
 use crate::engine::execute::Outcome;
 use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ParseOptions;
 use crate::sql::ast::{self, AlterCommand, ObjectKind, StatementKind};
-use crate::sql::display::{format_expr, quoted_ident};
-use crate::sql::rewrite::{drop_aliases, expand_aliases};
+use crate::sql::display::quoted_ident;
+use crate::sql::rewrite::beside_columns;
 use olly_types::batch::value_bytes;
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::text::quote;
@@ -112,7 +111,7 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCom
             if table.engine != Engine::Join {
                 takes_mutations(table)?;
             }
-            let (filter, _) = written_out(filter, &[])?;
+            let (filter, _) = written_out(table, filter, &[])?;
             // ClickHouse stores all columns of the rows that stay.
             let value = |c: &ColumnDef| same(c).filter(|_| !table.is_mark(c.id));
             remake(env, table, "", &value, &format!("({filter}) IS NULL OR NOT ({filter})"))
@@ -120,7 +119,7 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCom
         AlterCommand::Update { assignments, partition: None, filter } => {
             takes_mutations(table)?;
             let changes = updates(table, assignments)?;
-            let (filter, values) = written_out(filter, &changes)?;
+            let (filter, values) = written_out(table, filter, &changes)?;
             let made = made_of(table, changes.iter().map(|(id, _)| *id));
             let is_marked_anew = |mark: &ColumnDef| {
                 let mut changed = changes.iter().filter_map(|(id, _)| table.column(*id)).chain(made.iter().copied());
@@ -143,14 +142,16 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCom
 }
 
 /// The texts of a command's condition and values for a SELECT, where an alias would hide a column and `arrayJoin` make more rows.
-fn written_out(filter: &ast::Expr, changes: &[(ColumnId, &ast::Expr)]) -> Result<(String, Vec<String>)> {
-    let mut all: Vec<ast::Expr> = std::iter::once(filter).chain(changes.iter().map(|(_, e)| *e)).cloned().collect();
-    expand_aliases(&mut all)?;
-    all.iter_mut().for_each(drop_aliases);
-    if all.iter().any(holds_array_join) {
+fn written_out(
+    table: &TableSchema,
+    filter: &ast::Expr,
+    changes: &[(ColumnId, &ast::Expr)],
+) -> Result<(String, Vec<String>)> {
+    let all = || std::iter::once(filter).chain(changes.iter().map(|(_, e)| *e));
+    if all().any(holds_array_join) {
         return Err(crate::bind::changed::array_join_refused());
     }
-    let mut texts = all.iter().map(format_expr);
+    let mut texts = beside_columns(all(), &table.columns)?.into_iter();
     Ok((texts.next().unwrap_or_default(), texts.collect()))
 }
 
@@ -167,7 +168,7 @@ fn define(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&AlterComma
     let mut next = altered(env, table, commands)?;
     if existing(env, &table.name)?.rows > 0 {
         refuse(
-            next.ttl_text != table.ttl_text && !next.ttl_text.is_empty(),
+            commands.iter().any(|command| matches!(command, AlterCommand::ModifyTtl { .. })),
             "MODIFY TTL of a temporary table with rows",
         )?;
         if next.declared_stored().all(|c| carried(table, &next, c).is_none()) {

@@ -405,7 +405,7 @@ fn condition(env: &Arc<QueryEnv>, table: &TableSchema, text: &str, occasion: Occ
     for e in elements(text)?.iter().filter(|e| e.action == TtlAction::Delete) {
         let mut one = is_over(env, table, &e.expr, occasion);
         if let Some(filter) = &e.filter {
-            one = format!("{one} AND ({})", crate::sql::rewrite::text_by_itself(filter)?);
+            one = format!("{one} AND ({})", crate::sql::rewrite::beside_columns([filter], &table.columns)?.concat());
             let read = columns_read(filter);
             let asked =
                 table.columns.iter().filter(|c| occasion == Occasion::Merge && is_among(&table.columns, &read, c));

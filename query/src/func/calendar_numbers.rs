@@ -9,8 +9,7 @@ use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::time::{Instants, Offsets, temporal, zone_of};
 use arrow::array::{ArrayRef, BinaryViewBuilder, PrimitiveArray};
 use arrow::datatypes::Int32Type;
-use olly_types::text::days_in_month;
-use olly_types::text::{days_from_civil, write_date};
+use olly_types::text::{days_from_civil, days_in_month, write_date};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 

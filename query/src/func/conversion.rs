@@ -226,7 +226,7 @@ fn decimal_of_text(call: &Call<'_>, on_error: OnError) -> Result<ArrayRef> {
     convert(&text, &Type::String, call.result, call.context, on_error)
 }
 
-/// So it does wherever the result may be NULL.
+/// Where the result may be NULL, the zero bytes of a FixedString count as in [`decimal_of_text`].
 fn to_decimal(call: &Call<'_>) -> Result<ArrayRef> {
     let from = &call.types[0];
     if !from.is_nullable() || !matches!(from.base(), Type::FixedString(_)) {

@@ -5,12 +5,10 @@ use super::moment::iso_week;
 use super::num::*;
 use super::zones::by_zones;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality};
-use crate::time::since_monday;
-use crate::time::{Instants, Offsets};
+use crate::time::{Instants, Offsets, since_monday};
 use crate::with_native;
 use arrow::array::ArrayRef;
-use olly_types::text::days_in_month;
-use olly_types::text::{Zone, civil_from_days, days_from_civil};
+use olly_types::text::{Zone, civil_from_days, days_from_civil, days_in_month};
 use olly_types::{Result, Type};
 
 const BASE: Function =

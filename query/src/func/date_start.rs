@@ -4,8 +4,7 @@ use super::datetime::{call_unit, call_zone, constant_text, own_zone, temporal, u
 use super::num::*;
 use super::zones::by_zones;
 use super::{Arg, Call, Column, FUNCTION, Family, Function, LowCardinality, interval_origin};
-use crate::time::{self, Instants, Offsets};
-use crate::time::{since_monday, since_sunday};
+use crate::time::{self, Instants, Offsets, since_monday, since_sunday};
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
 use olly_types::text::{Zone, civil_from_days, days_from_civil};

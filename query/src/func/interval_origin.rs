@@ -6,8 +6,7 @@ use super::num::*;
 use super::{Arg, Call};
 use crate::time::{self, Instants, Offsets};
 use arrow::array::ArrayRef;
-use olly_types::text::days_in_month;
-use olly_types::text::{civil_from_days, days_from_civil};
+use olly_types::text::{civil_from_days, days_from_civil, days_in_month};
 use olly_types::ty::IntervalUnit;
 use olly_types::{Code, Error, Result, Type};
 

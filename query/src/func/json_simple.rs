@@ -6,8 +6,7 @@ use super::num::*;
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use arrow::array::ArrayRef;
-use olly_types::text::Cursor;
-use olly_types::text::read_float;
+use olly_types::text::{Cursor, read_float};
 use olly_types::{Code, Error, Result, Type};
 
 const BASE: Function = Function { family: Family::Json, arity: (2, 2), ..FUNCTION };

@@ -84,12 +84,16 @@ fn result(args: &[Arg], name: &str) -> Result<Type> {
 /// Non-zero as a mask; NULL stays NULL.
 pub(crate) fn truth(array: &ArrayRef) -> Result<BooleanArray> {
     use arrow::array::AsArray;
-    let values: BooleanBuffer = match array.data_type() {
+    let values = match array.data_type() {
         arrow::datatypes::DataType::UInt8 => non_zero(array.as_primitive::<arrow::datatypes::UInt8Type>().values()),
         arrow::datatypes::DataType::Float32 | arrow::datatypes::DataType::Float64 => {
-            natives::<f64>(array)?.into_iter().map(|v| v != 0.0).collect()
+            let floats = borrowed::<f64>(array)?;
+            BooleanBuffer::collect_bool(floats.len(), |row| floats[row] != 0.0)
         }
-        _ => natives::<u64>(array)?.into_iter().map(|v| v != 0).collect(),
+        _ => {
+            let numbers = borrowed::<u64>(array)?;
+            BooleanBuffer::collect_bool(numbers.len(), |row| numbers[row] != 0)
+        }
     };
     Ok(BooleanArray::new(values, array.nulls().cloned()))
 }

@@ -1,10 +1,8 @@
 //! A time in its zone, as the functions that write dates see it: its parts, and their texts.
 
 use super::text::padded;
-use crate::time::{Instants, Offsets};
-use crate::time::{since_monday, since_sunday};
-use olly_types::text::write_int;
-use olly_types::text::{civil_from_days, days_from_civil};
+use crate::time::{Instants, Offsets, since_monday, since_sunday};
+use olly_types::text::{civil_from_days, days_from_civil, write_int};
 
 pub(super) const MONTHS: [&str; 12] = [
     "January",

@@ -367,7 +367,8 @@ impl Fields {
             // NULL inside of an array, a tuple or a map is the default there, as texts have it.
             Err(error) if options.null_as_default => {
                 // The text of a time must be that of the column's zone.
-                if e.ty.is_or_holds(|own| matches!(own.base(), Type::DateTime(_) | Type::DateTime64(..))) {
+                let is_time = |ty: &Type| matches!(ty.base(), Type::DateTime(_) | Type::DateTime64(..));
+                if e.ty.is_or_holds(is_time) && target.ty.is_or_holds(is_time) {
                     e = tried(cast(e.clone(), &with_nulls_inside(&target.ty), &self.context))?.unwrap_or(e);
                 }
                 let Some(text) = nested(&e, &target.ty, options)? else { return Err(error) };

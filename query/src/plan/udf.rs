@@ -4,8 +4,7 @@
 //! to it by whoever builds it.
 
 use crate::expr::{Expr, ExprKind, eval};
-use crate::func::meeting;
-use crate::func::{Column, EvalContext};
+use crate::func::{Column, EvalContext, meeting};
 use arrow::datatypes::{DataType, Field, FieldRef};
 use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::logical_expr::{

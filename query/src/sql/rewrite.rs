@@ -3,7 +3,7 @@
 mod inline;
 
 pub(crate) use inline::drop_aliases;
-pub use inline::{applied, expand_aliases, expanded, inline_aliases, text_by_itself};
+pub use inline::{applied, beside_columns, expand_aliases, expanded, inline_aliases};
 
 use super::ast::*;
 use std::sync::Arc;
@@ -11,7 +11,8 @@ use std::sync::Arc;
 /// Whether a function is a kind of IN, whose second argument may name a table.
 pub(crate) fn is_membership(function: &str) -> bool {
     ["in", "notIn", "globalIn", "globalNotIn", "nullIn", "notNullIn", "globalNullIn", "globalNotNullIn"]
-        .contains(&function)
+        .iter()
+        .any(|name| name.eq_ignore_ascii_case(function))
 }
 
 /// Calls `f` on each expression directly below `e`, as [`super::walk::for_each_child`] does.

@@ -10,8 +10,8 @@ const HIDDEN: &str = "'[HIDDEN]'";
 const ELSEWHERE: &[&str] =
     &["mysql", "postgresql", "mongodb", "redis", "s3", "s3Queue", "gcs", "azureBlobStorage", "iceberg", "deltaLake"];
 
-/// What stands before the name of a table that a list of columns follows.
-const BEFORE_TABLES: &[&str] = &[".", "TABLE", "VIEW", "DICTIONARY", "EXISTS", "INTO", "TO"];
+/// What stands before the name of a table or a part of one, which a list follows.
+const BEFORE_TABLES: &[&str] = &[".", "TABLE", "VIEW", "DICTIONARY", "EXISTS", "INTO", "TO", "INDEX", "PROJECTION"];
 
 /// How many arguments of a function may be seen, where some may not.
 pub(crate) fn shown_arguments(function: &str) -> Option<usize> {
@@ -100,14 +100,17 @@ fn secrets(text: &str) -> Vec<Range<usize>> {
         if opens(token.kind) {
             // The columns of a table of such a name are no call. An address comes first in one; a cipher's mode may be anything.
             let has_address = lexer.clone().next_token().kind == TokenKind::String;
-            let is_table = !has_address && BEFORE_TABLES.iter().any(|word| word.eq_ignore_ascii_case(before));
+            let is_list =
+                || BEFORE_TABLES.iter().any(|word| word.eq_ignore_ascii_case(before)) || are_names(lexer.clone());
             let secret = match of(last) {
-                _ if token.kind != TokenKind::LParen || is_table => Secret::Nothing,
+                _ if token.kind != TokenKind::LParen => Secret::Nothing,
                 "remote" | "remoteSecure" if has_address => Secret::At(4),
                 name if has_address && ELSEWHERE.iter().any(|known| known.eq_ignore_ascii_case(name)) => {
                     Secret::From(1)
                 }
-                name => shown_arguments(name).map_or(Secret::Nothing, Secret::From),
+                name => {
+                    shown_arguments(name).filter(|_| has_address || !is_list()).map_or(Secret::Nothing, Secret::From)
+                }
             };
             open.push((secret, 0));
         } else if closes(token.kind) {
@@ -119,6 +122,13 @@ fn secrets(text: &str) -> Vec<Range<usize>> {
         (before, last) = (of(last), token);
     }
     found
+}
+
+/// Whether nothing but names follows up to the closing parenthesis: the columns of a CTE, and no secret in any case.
+fn are_names(mut lexer: Lexer<'_>) -> bool {
+    let mut kinds = std::iter::repeat_with(|| lexer.next_token().kind);
+    kinds.find(|kind| !matches!(kind, TokenKind::BareWord | TokenKind::QuotedIdent | TokenKind::Comma))
+        == Some(TokenKind::RParen)
 }
 
 fn opens(kind: TokenKind) -> bool {
@@ -182,7 +192,13 @@ mod tests {
         ] {
             assert_eq!(without_secrets(text), shown.replace('@', "'[HIDDEN]'"));
         }
-        for text in ["", "CREATE TABLE hmac (a Int8, b Int8, c Int8)", "SELECT password = 'x' ORDER BY 'é' ) § /*"] {
+        for text in [
+            "",
+            "WITH hmac(a, b, c) AS (SELECT 1, 2, 3)",
+            "PROJECTION encrypt (SELECT a, b ORDER BY b)",
+            "CREATE TABLE hmac (a Int8, b Int8, c Int8)",
+            "SELECT password = 'x' ORDER BY 'é' ) § /*",
+        ] {
             assert_eq!(without_secrets(text), text);
         }
     }

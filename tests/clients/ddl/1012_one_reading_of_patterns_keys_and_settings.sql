@@ -25,6 +25,4 @@ INSERT INTO j VALUES (1, 1), (1, 2);
 SELECT * FROM j;
 CREATE TABLE j2 (k UInt8, v UInt8) ENGINE = Join(ANY, LEFT, k) SETTINGS join_any_take_last_row = 'x';
 CREATE TABLE j2 (k UInt8, v UInt8) ENGINE = Join(ANY, LEFT, k) SETTINGS join_use_nulls = 2;
-SELECT notin(1, (1, 2));
-SELECT notIn(1, (1, 2));
 SELECT (toDecimal128(s, 0), 1) > (1e21, 1), (toDecimal128(s, 0), 1) < (-1e21, 1) FROM (SELECT arrayJoin(['10000000000000000000000000', '-10000000000000000000000000', '5']) AS s);

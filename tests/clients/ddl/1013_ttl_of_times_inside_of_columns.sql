@@ -39,3 +39,7 @@ CREATE TABLE ttl_alias (k UInt8, d Date, x UInt8, y UInt8) ENGINE = MergeTree OR
 INSERT INTO ttl_alias VALUES (1, '2020-01-01', 2, 0), (2, '2020-01-01', 0, 2);
 OPTIMIZE TABLE ttl_alias FINAL;
 SELECT k FROM ttl_alias;
+CREATE TABLE of_lists (a SimpleAggregateFunction(groupArrayArray, Array(DateTime))) ORDER BY tuple() TTL a[1] + INTERVAL 10 YEAR;
+INSERT INTO of_lists VALUES (['2100-01-01 00:00:00']);
+OPTIMIZE TABLE of_lists FINAL;
+SELECT count() FROM of_lists;

@@ -24,3 +24,5 @@ SELECT toJSONString(map('a',1)) x SETTINGS input_format_json_map_as_array_of_tup
 SELECT * FROM format(JSONEachRow, 's Array(Nullable(String)), m Map(String,Nullable(String))', '{"s":[""],"m":{"a":""}}') SETTINGS input_format_json_empty_as_default=1;
 SELECT * FROM format(JSONColumns, 'e Nullable(String)', '{"e":[""]}') SETTINGS input_format_json_empty_as_default=1;
 SELECT * FROM format(TSKV, 'a String', 'a=x\r\n') SETTINGS input_format_tsv_crlf_end_of_line=1;
+SELECT * FROM format(CSV, 'name String, kind String', 'name,kind\ntext,char\nx,y\n');
+SELECT * FROM format(CSV, 'name String, kind String', 'name,kind\ntext,char\nx,y\n') SETTINGS input_format_with_types_use_header = 0;

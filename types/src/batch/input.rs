@@ -4,8 +4,7 @@
 
 use super::stored::short;
 use crate::error::{Code, Error, Result};
-use crate::varint::{put_varint, take_varint};
-use crate::varint::{unzigzag, zigzag};
+use crate::varint::{put_varint, take_varint, unzigzag, zigzag};
 
 /// What is left of an encoded batch, and how much memory its values may still take.
 pub(super) struct Input<'a> {

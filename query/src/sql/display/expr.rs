@@ -67,12 +67,6 @@ impl Writer {
         }
         match &e.kind {
             ExprKind::Literal(l) => write_literal(&mut self.out, l),
-            // Without their quotes `interval * d` and `ROWS unbounded PRECEDING` mean something else.
-            ExprKind::Identifier(parts)
-                if let ([name @ Ident { quoted: true, .. }], true) = (parts.as_slice(), operand) =>
-            {
-                self.ident_beside(name, &["INTERVAL", "UNBOUNDED"]);
-            }
             ExprKind::Identifier(parts) => self.compound(parts),
             ExprKind::Asterisk(a) => {
                 for q in &a.qualifier {
@@ -218,6 +212,29 @@ impl Writer {
         }
     }
 
+    /// An operand before the `next` one. Without its quotes `interval * d` would be so many days.
+    fn before(&mut self, e: &Expr, next: Option<&Expr>) {
+        let word = match next.map(|next| &next.kind) {
+            Some(ExprKind::Identifier(parts)) => parts.first().map_or("", |first| &first.value),
+            Some(ExprKind::Function(f)) => &f.name,
+            _ => "",
+        };
+        self.operand_but(e, crate::sql::unit_of(word.as_bytes()).map(|_| "INTERVAL"));
+    }
+
+    /// An operand in a place where this word, if there is one, would be no name.
+    fn operand_but(&mut self, e: &Expr, word: Option<&str>) {
+        match &e.kind {
+            ExprKind::Identifier(parts)
+                if let ([name], None, false) = (parts.as_slice(), &e.alias, e.parenthesized)
+                    && word.is_some_and(|word| name.value.eq_ignore_ascii_case(word)) =>
+            {
+                quote_ident(&mut self.out, &name.value);
+            }
+            _ => self.expr(e, true),
+        }
+    }
+
     fn function(&mut self, f: &FunctionCall) {
         match (operator_of(f), f.args.as_slice()) {
             (Some(Operator::Prefix(symbol)), [a]) => {
@@ -236,12 +253,12 @@ impl Writer {
                 self.push(symbol);
             }
             (Some(Operator::In(symbol)), [a, b]) => {
-                self.expr(a, true);
+                self.before(a, Some(b));
                 self.push(symbol);
                 self.in_set(b);
             }
             (Some(Operator::Binary(symbol)), [a, b, rest @ ..]) => {
-                self.expr(a, true);
+                self.before(a, Some(b));
                 self.push(symbol);
                 self.expr(b, true);
                 for e in rest {
@@ -254,7 +271,7 @@ impl Writer {
                     if i > 0 {
                         self.push(symbol);
                     }
-                    self.expr(a, true);
+                    self.before(a, args.get(i + 1));
                 }
             }
             (Some(Operator::Element), [a, b]) => {
@@ -419,11 +436,11 @@ impl Writer {
             FrameBound::UnboundedFollowing => self.push("UNBOUNDED FOLLOWING"),
             FrameBound::CurrentRow => self.push("CURRENT ROW"),
             FrameBound::Preceding(e) => {
-                self.expr(e, true);
+                self.operand_but(e, Some("UNBOUNDED"));
                 self.push(" PRECEDING");
             }
             FrameBound::Following(e) => {
-                self.expr(e, true);
+                self.operand_but(e, Some("UNBOUNDED"));
                 self.push(" FOLLOWING");
             }
         }

@@ -1,9 +1,9 @@
 //! Names that give way to what they stand for: aliases, and the parameters of a lambda.
 
-use super::{each_part, for_each_child};
+use super::{each_part, for_each_child, is_within};
 use crate::sql::ast::*;
 use crate::sql::display::format_expr;
-use olly_types::{Code, Error, Result};
+use olly_types::{Code, Error, Result, schema};
 
 /// Puts what aliases inside of an expression stand for in the place of their names: `(a + 1 AS b) * b`.
 ///
@@ -15,14 +15,23 @@ pub fn inline_aliases(e: &mut Expr) -> Result<()> {
     Ok(())
 }
 
-/// The text of an expression after [`inline_aliases`]: beside others in a longer text, an alias of its own would hide a column of theirs.
+/// The texts of expressions that know each other's aliases, for a longer text in which these would hide the columns of their names.
+/// Only those go: some functions read an alias as a name.
 ///
 /// # Errors
-/// Those of that.
-pub fn text_by_itself(e: &Expr) -> Result<String> {
-    let mut e = e.clone();
-    inline_aliases(&mut e)?;
-    Ok(format_expr(&e))
+/// Those of [`expand_aliases`].
+pub fn beside_columns<'e>(
+    all: impl IntoIterator<Item = &'e Expr>,
+    columns: &[schema::ColumnDef],
+) -> Result<Vec<String>> {
+    fn unhide(e: &mut Expr, columns: &[schema::ColumnDef]) {
+        e.alias.take_if(|alias| columns.iter().any(|c| is_within(&c.name, &alias.value)));
+        for_each_child(e, &mut |part| unhide(part, columns));
+    }
+    let mut all: Vec<Expr> = all.into_iter().cloned().collect();
+    expand_aliases(&mut all)?;
+    all.iter_mut().for_each(|e| unhide(e, columns));
+    Ok(all.iter().map(format_expr).collect())
 }
 
 /// [`inline_aliases`] of expressions that know each other's aliases. These stay where they are: some functions read them as names.
