@@ -101,6 +101,10 @@ def test_a_field_of_a_field_is_read_as_its_column_wants_it(db, row, ty, wanted):
     assert db.rows(f"SELECT * FROM format(Parquet, '`c.i.u` {ty}', unhex('{data.getvalue().to_pybytes().hex()}'))") == [[wanted]]
 
 
+def test_a_text_of_bson_is_read_as_one_whatever_its_length(db):
+    assert db.rows(r"SELECT * FROM format(BSONEachRow, 'x IPv6', '\x1d\0\0\0\x02x\0\x11\0\0\02001:db8::ff00:1\0\0')") == [["2001:db8::ff00:1"]]
+
+
 def test_a_pattern_reads_many_files(db):
     for number in range(3):
         db.query(f"INSERT INTO FUNCTION file('many_{number}.csv', 'CSV', 'x UInt8') VALUES ({number}), ({number + 10})", engine_file_truncate_on_insert=1)

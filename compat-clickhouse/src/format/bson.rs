@@ -66,7 +66,10 @@ fn document(out: &mut Vec<u8>, fields: impl FnOnce(&mut Vec<u8>) -> Result<()>) 
 
 fn head(kind: u8, name: &[u8], out: &mut Vec<u8>) {
     out.push(kind);
-    out.extend_from_slice(name);
+    // A zero byte ends a name; ClickHouse writes those of a map's key so.
+    for byte in name {
+        if *byte == 0 { out.extend_from_slice(b"\\u0000") } else { out.push(*byte) }
+    }
     out.push(0);
 }
 
@@ -378,6 +381,7 @@ fn read(c: &mut Cursor<'_>, kind: u8, ty: &Type, o: &TextOptions, out: &mut Colu
             let b = bytes(c, kind)?;
             match t {
                 Type::String | Type::FixedString(_) => out.append_bytes(b)?,
+                t if kind != BINARY => parse_text(b, t, o, out)?,
                 Type::Ipv6 if b.len() == 16 => out.append_bytes(b)?,
                 Type::Uuid if b.len() == 16 => {
                     let half =

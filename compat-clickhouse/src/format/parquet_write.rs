@@ -74,6 +74,11 @@ fn failed(e: ParquetError) -> Error {
 
 impl Parquet {
     pub fn new(header: &[(String, Type)], o: &FormatOptions) -> Result<Parquet> {
+        if let Some((name, _)) =
+            header.iter().find(|(_, ty)| ty.is_or_holds(|own| matches!(own, Type::Tuple(all) if all.is_empty())))
+        {
+            return Err(Error::new(Code::BadArguments, format!("Parquet has no empty tuples, as column {name} has")));
+        }
         let schema = Arc::new(Schema::new(header.iter().map(|(n, t)| field(n, t, true, o)).collect::<Vec<_>>()));
         let plain = ArrowSchemaConverter::new().schema_root("schema").convert(&schema).map_err(failed)?;
         let columns = plain.root_schema().get_fields().iter().zip(header);

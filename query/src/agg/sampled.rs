@@ -171,15 +171,7 @@ enum Heaviest {
 /// By their bytes in a state.
 const HEAVIEST: [Heaviest; 4] = [Heaviest::Merged, Heaviest::Light, Heaviest::Heavy, Heaviest::Absent];
 
-impl Heaviest {
-    /// A state with these times and counts.
-    fn write(self, pairs: impl Iterator<Item = (u64, u64)>, out: &mut Vec<u8>) {
-        (HEAVIEST.iter().take_while(|own| **own != self).count() as u8).put(out);
-        pairs.for_each(|pair| pair.put(out));
-    }
-}
-
-/// How often each time was met. State: a byte of [`HEAVIEST`], and pairs of a time and a count; by ascending time where it is saved.
+/// How often each time was met. State: a byte of [`HEAVIEST`], and pairs by ascending time.
 #[derive(Default)]
 struct Timings {
     /// Times with counts. Beside `dense` it has only the times whose count was 0 once: they were met all the same.
@@ -212,22 +204,16 @@ impl Timings {
         let before = bytes(self);
         self.pairs.push((time, times));
         if self.pairs.len() > self.in_order + self.in_order / 4 + WAITING {
-            self.settle();
+            put_in_order(&mut self.pairs);
             if self.pairs.len() > SPARSE && self.dense.is_empty() {
                 self.dense = vec![0; LONGEST as usize + 1];
                 self.pairs.iter().for_each(|(time, count)| self.dense[*time as usize] = *count);
                 self.pairs.retain(|(_, count)| *count == 0);
                 self.pairs.shrink_to_fit();
-                self.in_order = self.pairs.len();
             }
+            self.in_order = self.pairs.len();
         }
         bytes(self) - before
-    }
-
-    /// Puts the pairs that wait among those in order.
-    fn settle(&mut self) {
-        put_in_order(&mut self.pairs);
-        self.in_order = self.pairs.len();
     }
 
     /// The times that were met with their counts, by ascending time.
@@ -235,14 +221,10 @@ impl Timings {
         if self.in_order == self.pairs.len() && self.dense.is_empty() {
             return Cow::Borrowed(&self.pairs);
         }
-        let mut pairs = self.met().collect();
+        let mut pairs = self.pairs.clone();
+        pairs.extend((0u64..).zip(self.dense.iter().copied()).filter(|(_, count)| *count > 0));
         put_in_order(&mut pairs);
         Cow::Owned(pairs)
-    }
-
-    /// The same in no order; a time may come more than once.
-    fn met(&self) -> impl Iterator<Item = (u64, u64)> {
-        self.pairs.iter().copied().chain((0u64..).zip(self.dense.iter().copied()).filter(|(_, count)| *count > 0))
     }
 
     fn rounds(&self) -> bool {
@@ -252,6 +234,11 @@ impl Timings {
             Heaviest::Light => self.all > LITTLE,
             Heaviest::Heavy => true,
         }
+    }
+
+    fn write(&self, heaviest: Heaviest, out: &mut Vec<u8>) {
+        (HEAVIEST.iter().take_while(|own| **own != heaviest).count() as u8).put(out);
+        self.ascending().iter().for_each(|pair| pair.put(out));
     }
 
     /// `counts`: its own, by ascending time.
@@ -323,12 +310,11 @@ impl Group for Timings {
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
         // No more rows come. To ClickHouse's merges, weights that made nothing round are so many single values.
-        let heaviest = if self.rounds() { Heaviest::Heavy } else { Heaviest::Merged };
-        heaviest.write(self.ascending().iter().copied(), out);
+        self.write(if self.rounds() { Heaviest::Heavy } else { Heaviest::Merged }, out);
         Ok(())
     }
     fn pass(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        self.heaviest.write(self.met(), out);
+        self.write(self.heaviest, out);
         Ok(())
     }
     fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
@@ -344,8 +330,7 @@ impl Group for Timings {
     }
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
         let mut out = Vec::with_capacity(groups.len() * spec.levels.len());
-        for group in groups {
-            group.settle();
+        for group in groups.iter() {
             let counts = group.ascending();
             out.extend(spec.levels.iter().map(|level| group.at(&counts, *level)));
         }

@@ -126,7 +126,7 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
 fn shifted(name: &str, moment: &Expr, time: &Expr, context: &EvalContext) -> Result<Expr> {
     let call = |name: &str, args: Vec<Expr>| call_named(name, args, context);
     let ten_to = |digits: u8| Expr::literal(Value::Int(10_i64.pow(digits.into())), Type::Int64);
-    let (ticks, own, zone) = match moment.ty.base() {
+    let (ticks, own, zone) = match &moment.ty.base().in_session_zone() {
         Type::DateTime64(own, zone) => ("reinterpretAsInt64", *own, zone.clone()),
         Type::DateTime(zone) => ("toInt64", 0, zone.clone()),
         other => return Err(illegal(other, name)),

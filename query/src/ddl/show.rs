@@ -85,7 +85,7 @@ fn description(c: &ColumnDef) -> (Type, Vec<String>) {
         without_secrets(&default_text(c)),
         c.comment.clone(),
         c.codec.clone().unwrap_or_default(),
-        c.ttl.clone().unwrap_or_default(),
+        without_secrets(c.ttl.as_deref().unwrap_or_default()),
     ];
     (c.ty.clone(), cells)
 }

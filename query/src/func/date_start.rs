@@ -262,7 +262,9 @@ fn start_in(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone, clam
             let from = seconds - seconds.rem_euclid(alike);
             let to = from.saturating_add(alike);
             let offset = offsets.at(from);
-            if matches!(unit, Second | Minute) || (offset % 900 == 0 && offsets.at(to - 1) == offset) {
+            // Hours are counted from midnight, which may be on no quarter of an hour where clocks have changed since.
+            let is_on_quarters = offset % 900 == 0 && (unit != Hour || start % (900 * result) == 0);
+            if matches!(unit, Second | Minute) || (is_on_quarters && offsets.at(to - 1) == offset) {
                 last = (i128::from(from) * own..i128::from(to) * own, start);
             }
         }

@@ -260,7 +260,7 @@ impl Completer {
                 self.schema.database,
                 self.schema.name,
                 row + 1,
-                constraint.expression
+                crate::sql::without_secrets(&constraint.expression)
             );
             return Err(Error::new(Code::ViolatedConstraint, text));
         }

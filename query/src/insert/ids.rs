@@ -37,6 +37,8 @@ pub(super) struct Ids {
     filled_before: Vec<(TableId, Arc<str>)>,
     /// The tables before the last that have a column in another type, and so may change what is given.
     converting: BTreeSet<TableId>,
+    /// Rows that are given again after a column has got another type may be stored as other values.
+    table: Arc<TableSchema>,
     /// The columns whose defaults may give the same rows other keys the next time.
     drawn: Vec<Arc<str>>,
     /// `insert_deduplication_token`
@@ -102,6 +104,7 @@ impl Ids {
             passing: (table.engine == Engine::Null).then_some(table.id),
             filled_before: before().filter(fills_otherwise).map(|(front, c)| (front, Arc::clone(&c.name))).collect(),
             converting: before().filter(converts).map(|(front, _)| front).collect(),
+            table: Arc::clone(table),
             drawn: drawn.map(|c| Arc::clone(&c.name)).collect(),
             by_rows: token.is_none(),
             token,
@@ -124,7 +127,7 @@ impl Ids {
         }
         h.field(self.token.as_deref().unwrap_or_default().as_bytes());
         if self.by_rows {
-            hash_rows(given, &mut h)?;
+            hash_rows(given, &self.table, &mut h)?;
             let filling = self.filled_before.iter().filter(|(_, name)| omits(given, name)).map(|(front, _)| front);
             let fronts: BTreeSet<&TableId> = filling.chain(&self.converting).collect();
             fronts.iter().for_each(|front| h.field(&front.0.to_le_bytes()));
@@ -227,13 +230,16 @@ fn is_repeatable(env: &QueryEnv, query: &ast::Query, has_token: bool) -> Result<
 }
 
 /// Equal values give equal bytes, however their arrays are laid out and in whatever order the columns were named.
-fn hash_rows(given: &Given, h: &mut ContentHasher) -> Result<()> {
+fn hash_rows(given: &Given, table: &TableSchema, h: &mut ContentHasher) -> Result<()> {
     h.field(&(given.block.rows as u64).to_le_bytes());
     let mut columns: Vec<_> = given.stated().collect();
     columns.sort_by_key(|(name, ..)| name);
     for (name, ty, array) in columns {
         h.field(name.as_bytes());
         h.field(ty.to_string().as_bytes());
+        if let Some(column) = table.column_named(name).filter(|column| column.ty != *ty) {
+            h.field(column.ty.to_string().as_bytes());
+        }
         let omitted = given.defaults.get(name).filter(|mask| mask.true_count() > 0);
         for array in [Arc::clone(array)].into_iter().chain(omitted.map(|mask| Arc::new(mask.clone()) as ArrayRef)) {
             let field = arrow::row::SortField::new(array.data_type().clone());

@@ -28,8 +28,8 @@ enum Secret {
     Nothing,
     /// The arguments from this one on.
     From(usize),
-    /// The password of `remote`, if there is a text in this place.
-    At(usize),
+    /// The password of `remote`, if there is a text in one of these places, both included.
+    At(usize, usize),
 }
 
 /// The text without its secrets.
@@ -81,12 +81,14 @@ fn secrets(text: &str) -> Vec<Range<usize>> {
         let is_text = is_text(token.kind);
         let mut hidden = is_text && (behind("PASSWORD") || (identified && behind("BY")));
         if let Some((secret, argument)) = open.last_mut() {
-            // A table in one argument: `db.table`, or a table function.
-            let whole = token.kind == TokenKind::Dot
-                || (is_text && of(token).contains('.'))
-                || (token.kind == TokenKind::LParen && !behind("currentDatabase"));
-            if whole && *argument == 1 && matches!(secret, Secret::At(_)) {
-                *secret = Secret::At(3);
+            if *argument == 1 && *secret == Secret::At(4, 4) {
+                *secret = match token.kind {
+                    // A table in one argument.
+                    _ if token.kind == TokenKind::Dot || is_text && of(token).contains('.') => Secret::At(3, 3),
+                    // That, or a database: a table function, a text that is computed, or a parameter.
+                    TokenKind::LParen | TokenKind::LBrace if !behind("currentDatabase") => Secret::At(3, 4),
+                    _ => *secret,
+                };
             }
             if last.kind == TokenKind::Comma && *secret == Secret::From(*argument) && !closes(token.kind) {
                 token = last_of_arguments(&mut lexer, token);
@@ -94,24 +96,23 @@ fn secrets(text: &str) -> Vec<Range<usize>> {
                 token.kind = TokenKind::String;
                 hidden = true;
             }
-            hidden |= is_text && *secret == Secret::At(*argument);
+            hidden |= is_text && matches!(*secret, Secret::At(first, last) if (first..=last).contains(argument));
             *argument += usize::from(token.kind == TokenKind::Comma);
         }
         if opens(token.kind) {
-            // The columns of a table of such a name are no call. An address comes first in one; a cipher's mode may be anything.
-            let has_address = lexer.clone().next_token().kind == TokenKind::String;
-            let is_list =
-                || BEFORE_TABLES.iter().any(|word| word.eq_ignore_ascii_case(before)) || are_names(lexer.clone());
-            let secret = match of(last) {
-                _ if token.kind != TokenKind::LParen => Secret::Nothing,
-                "remote" | "remoteSecure" if has_address => Secret::At(4),
-                name if has_address && ELSEWHERE.iter().any(|known| known.eq_ignore_ascii_case(name)) => {
-                    Secret::From(1)
-                }
-                name => {
-                    shown_arguments(name).filter(|_| has_address || !is_list()).map_or(Secret::Nothing, Secret::From)
-                }
+            // The columns of a table of such a name are no call. These begin with a name, and most calls with a text.
+            let is_call = || {
+                let is_listed = BEFORE_TABLES.iter().any(|word| word.eq_ignore_ascii_case(before));
+                let begins_with_name =
+                    matches!(lexer.clone().next_token().kind, TokenKind::BareWord | TokenKind::QuotedIdent);
+                token.kind == TokenKind::LParen && !(is_listed && begins_with_name || are_names(lexer.clone()))
             };
+            let secret = match of(last).trim_matches(['`', '"']) {
+                "remote" | "remoteSecure" => Some(Secret::At(4, 4)),
+                name if ELSEWHERE.iter().any(|known| known.eq_ignore_ascii_case(name)) => Some(Secret::From(1)),
+                name => shown_arguments(name).map(Secret::From),
+            };
+            let secret = secret.filter(|_| is_call()).unwrap_or(Secret::Nothing);
             open.push((secret, 0));
         } else if closes(token.kind) {
             open.pop();
@@ -187,6 +188,12 @@ mod tests {
                 "SELECT encrypt(mode, s, 'x'), hmac({m:String}, s, 'x')",
                 "SELECT encrypt(mode, @), hmac({m:String}, s, @)",
             ),
+            ("FROM remote({h:String}, {t:String}, 'u', 'x')", "FROM remote({h:String}, {t:String}, 'u', @)"),
+            (
+                "FROM remote(concat('h'), concat('d'), 't', 'u', 'x')",
+                "FROM remote(concat('h'), concat('d'), 't', @, @)",
+            ),
+            ("SELECT `encrypt`('m', s, 'x')", "SELECT `encrypt`('m', @)"),
             ("ENGINE = MySQL('h', 'd', 't', 'u', 'x')", "ENGINE = MySQL('h', @)"),
             ("SELECT decrypt('m', s, 'cut", "SELECT decrypt('m', @"),
         ] {

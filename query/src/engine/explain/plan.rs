@@ -5,6 +5,7 @@ use crate::exec::QueryEnv;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::cut::{Count, Cut};
 use crate::plan::{AggCall, Bound, Col, ColId, Join, Pick, Plan, Scan, SortKey};
+use crate::sql::shown_arguments;
 use olly_types::port::{Access, ScanPlan};
 use olly_types::text::{Printer, Style, TextOptions, Zone};
 use olly_types::value::array_of;
@@ -236,7 +237,12 @@ impl Steps<'_> {
         match &e.kind {
             ExprKind::Column(id) => self.column(*id),
             ExprKind::Literal(v) => self.value(v, &e.ty),
-            ExprKind::Call { function, args } => format!("{}({})", function.name, self.exprs(args)),
+            ExprKind::Call { function, args } => {
+                match shown_arguments(function.name).and_then(|shown| args.get(..shown)) {
+                    Some(shown) => format!("{}({}, '[HIDDEN]')", function.name, self.exprs(shown)),
+                    None => format!("{}({})", function.name, self.exprs(args)),
+                }
+            }
             ExprKind::Lambda { parameters, body, .. } => format!("lambda({}, {})", parameters.len(), self.expr(body)),
             ExprKind::Parameter { depth, index } => format!("x{depth}_{index}"),
             ExprKind::InSet { args, negated, .. } => {
