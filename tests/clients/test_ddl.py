@@ -229,9 +229,10 @@ def test_an_update_of_an_array_reaches_what_reads_its_nested_whole(db):
     assert db.query("SELECT n.days, first FROM t") == "['2']\t2\n"
 
 
-def test_a_time_does_not_wrap_where_only_those_in_an_array_cannot_be_widened(db):
+@pytest.mark.parametrize("other", ["a[1]", "d"])
+def test_a_time_does_not_wrap_where_another_cannot_be_widened(db, other):
     """ClickHouse loses the row."""
-    db.query("CREATE TABLE t (d DateTime, a Array(DateTime)) ORDER BY d TTL d + INTERVAL 100 YEAR + toIntervalSecond(a[1] % 60)")
+    db.query(f"CREATE TABLE t (d DateTime, a Array(DateTime)) ORDER BY d TTL d + INTERVAL 100 YEAR + toIntervalSecond({other} % 60)")
     db.query("INSERT INTO t VALUES ('2020-01-01 00:00:00', [5])")
     db.query("OPTIMIZE TABLE t FINAL")
     assert db.query("SELECT count() FROM t") == "1\n"
@@ -242,6 +243,21 @@ def test_a_column_called_interval_is_one_in_stored_texts_too(db):
     db.query("CREATE VIEW v AS SELECT x, `interval` * d FROM t")
     db.query("INSERT INTO t (`interval`, d) VALUES (2, 3)")
     assert db.query("SELECT * FROM v") == "6\t6\n"
+    for query in ("WITH d AS (SELECT * FROM t) SELECT 3 * `interval` FROM d", "SELECT 2 * d AS day FROM t WHERE d > `interval` GROUP BY day"):
+        db.query(f"CREATE OR REPLACE VIEW v AS {query}")
+        assert db.query("SELECT * FROM v") == "6\n"
+
+
+def test_plans_and_errors_do_not_show_the_secrets_of_a_definition(db):
+    key = "HMAC('sha256', s, 'SEKRET')"
+    db.query(f"CREATE TABLE t (s String, d Date) ENGINE = ReplacingMergeTree ORDER BY {key} TTL d + intDiv(length({key}), length(s))")
+    db.query("INSERT INTO t VALUES ('a', '2100-01-01')")
+    for kind in ("PLAN header = 1, actions = 1, indexes = 1", "PIPELINE", "PIPELINE header = 1"):
+        assert "SEKRET" not in db.query(f"EXPLAIN {kind} SELECT * FROM t FINAL")
+    for sql in ("SELECT * FROM t SETTINGS force_primary_key = 1", "INSERT INTO t VALUES ('', '2100-01-01')"):
+        with pytest.raises(QueryError, match="HIDDEN") as refused:
+            db.query(sql)
+        assert "SEKRET" not in refused.value.body
 
 
 def test_a_ttl_keeps_no_call_of_a_function_that_may_be_replaced(ask):

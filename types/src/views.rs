@@ -4,7 +4,7 @@
 //! Invariant: every view that is made here shows bytes that are there, so that no column has to be looked through again.
 
 use crate::error::{Code, Error, Result};
-use arrow::array::{Array, ArrayRef, AsArray, BinaryArray, BinaryViewArray, make_array};
+use arrow::array::{Array, ArrayRef, AsArray, BinaryArray, BinaryViewArray, UInt32Array, make_array};
 use arrow::buffer::{BooleanBuffer, Buffer, NullBuffer, ScalarBuffer};
 use std::sync::Arc;
 
@@ -264,6 +264,12 @@ pub fn with_nulls(array: &ArrayRef, nulls: Option<NullBuffer>) -> Result<ArrayRe
     let (views, buffers, _) = texts.clone().into_parts();
     // SAFETY: views and buffers are those of an array, and the nulls are as many as it has rows.
     Ok(Arc::new(unsafe { BinaryViewArray::new_unchecked(views, buffers, nulls) }))
+}
+
+/// The place of each row among those that are not NULL: by it `take` spreads the values of these over all rows.
+pub fn places_of_present(nulls: &NullBuffer) -> UInt32Array {
+    let mut places = 0u32..;
+    nulls.iter().map(|valid| if valid { places.next() } else { None }).collect()
 }
 
 /// The texts, and an empty one in the place of each NULL.

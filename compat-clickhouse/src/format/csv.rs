@@ -1,16 +1,14 @@
 //! CSV, written. A tuple takes one column per element, as in ClickHouse.
 
 use super::FormatOptions;
-use super::write::{Row, Rows, Summary, Writer, all_rows, printers};
+use super::write::{Heading, Row, Rows, Summary, Writer, all_rows, heading, printers};
 use crate::block::Block;
 use olly_types::text::{Printer, Style};
 use olly_types::{Result, Type};
 
 pub struct Csv {
-    header: Vec<(String, Type)>,
+    heading: Heading,
     options: FormatOptions,
-    names: bool,
-    types: bool,
 }
 
 impl Csv {
@@ -21,19 +19,19 @@ impl Csv {
         } else {
             flat = header;
         }
-        Csv { header: flat, options, names, types }
+        Csv { heading: heading(&flat, names, types), options }
     }
 
     fn line_end(&self, out: &mut Vec<u8>) {
         out.extend_from_slice(if self.options.csv_crlf { b"\r\n" } else { b"\n" });
     }
 
-    fn texts(&self, texts: impl Iterator<Item = String>, out: &mut Vec<u8>) {
-        for (i, t) in texts.enumerate() {
+    fn texts(&self, texts: &[String], out: &mut Vec<u8>) {
+        for (i, t) in texts.iter().enumerate() {
             if i > 0 {
                 out.push(self.options.csv_delimiter);
             }
-            text(&t, out);
+            text(t, out);
         }
         self.line_end(out);
     }
@@ -92,12 +90,7 @@ impl Rows for Csv {
 
 impl Writer for Csv {
     fn begin(&mut self, out: &mut Vec<u8>) -> Result<()> {
-        if self.names {
-            self.texts(self.header.iter().map(|(n, _)| n.clone()), out);
-        }
-        if self.types {
-            self.texts(self.header.iter().map(|(_, t)| t.to_string()), out);
-        }
+        self.heading.iter().for_each(|row| self.texts(row, out));
         Ok(())
     }
 
@@ -106,7 +99,7 @@ impl Writer for Csv {
     }
 
     fn bare(&self) -> Option<&dyn Rows> {
-        if self.names || self.types { None } else { Some(self) }
+        if self.heading.is_empty() { Some(self) } else { None }
     }
 
     fn end(&mut self, summary: &Summary, out: &mut Vec<u8>) -> Result<()> {

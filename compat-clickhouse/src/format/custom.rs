@@ -6,7 +6,7 @@ use super::header::read_header;
 use super::read::{LineOf, RowParser, Rows, Step};
 use super::rule::Rule;
 use super::text_read::trailing_lines;
-use super::write::{Writer, printers};
+use super::write::{Heading, Writer, heading, printers};
 use crate::block::Block;
 use olly_types::text::Cursor;
 use olly_types::{Code, Error, Result, Type};
@@ -38,11 +38,9 @@ impl Default for Delimiters {
 }
 
 pub struct Custom {
-    header: Vec<(String, Type)>,
+    heading: Heading,
     options: FormatOptions,
     rule: Rule,
-    names: bool,
-    types: bool,
     rows: u64,
 }
 
@@ -51,7 +49,7 @@ impl Custom {
     /// 36 when the escaping rule is None.
     pub fn new(header: Vec<(String, Type)>, options: FormatOptions, names: bool, types: bool) -> Result<Custom> {
         let rule = options.custom.rule.for_output()?;
-        Ok(Custom { header, options, rule, names, types, rows: 0 })
+        Ok(Custom { heading: heading(&header, names, types), options, rule, rows: 0 })
     }
 
     fn row(&mut self, fields: usize, out: &mut Vec<u8>, mut write: impl FnMut(usize, &mut Vec<u8>)) {
@@ -80,14 +78,7 @@ impl Writer for Custom {
     fn begin(&mut self, out: &mut Vec<u8>) -> Result<()> {
         self.rows = 0;
         out.extend_from_slice(&self.options.custom.result_before);
-        if self.names {
-            let names: Vec<String> = self.header.iter().map(|(n, _)| n.clone()).collect();
-            self.texts(&names, out);
-        }
-        if self.types {
-            let types: Vec<String> = self.header.iter().map(|(_, t)| t.to_string()).collect();
-            self.texts(&types, out);
-        }
+        self.heading.clone().iter().for_each(|row| self.texts(row, out));
         Ok(())
     }
 

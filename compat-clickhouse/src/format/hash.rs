@@ -39,7 +39,7 @@ impl Writer for Hash {
 
     fn end(&mut self, _summary: &Summary, out: &mut Vec<u8>) -> Result<()> {
         let hash = self.state.take().map_or(0, |state| state.end128(&self.waiting, self.length));
-        out.extend(hash.to_le_bytes().iter().flat_map(|b| format!("{b:02x}").into_bytes()));
+        olly_types::text::write_hex(&hash.to_le_bytes(), out);
         out.push(b'\n');
         Ok(())
     }

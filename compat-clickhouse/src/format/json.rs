@@ -1,7 +1,7 @@
 //! The JSON family, written.
 
 use super::FormatOptions;
-use super::write::{Row, Rows, Summary, Writer, all_rows, printers};
+use super::write::{Heading, Row, Rows, Summary, Writer, all_rows, heading, printers};
 use crate::block::Block;
 use olly_types::text::{Printer, Style, TextOptions, write_float64, write_json_string};
 use olly_types::{Result, Type};
@@ -338,25 +338,23 @@ fn object_lines(
 
 /// `[1, "a"]` a line.
 pub struct CompactEachRow {
-    header: Vec<(String, Type)>,
+    heading: Heading,
     options: FormatOptions,
-    names: bool,
-    types: bool,
     strings: bool,
 }
 
 impl CompactEachRow {
     pub fn new(header: Vec<(String, Type)>, options: FormatOptions, names: bool, types: bool, strings: bool) -> Self {
-        CompactEachRow { header, options, names, types, strings }
+        CompactEachRow { heading: heading(&header, names, types), options, strings }
     }
 
-    fn texts(&self, texts: impl Iterator<Item = String>, out: &mut Vec<u8>) {
+    fn texts(&self, texts: &[String], out: &mut Vec<u8>) {
         out.push(b'[');
-        for (i, t) in texts.enumerate() {
+        for (i, t) in texts.iter().enumerate() {
             if i > 0 {
                 out.extend_from_slice(b", ");
             }
-            name(&t, &self.options.text, out);
+            name(t, &self.options.text, out);
         }
         out.extend_from_slice(b"]\n");
     }
@@ -378,12 +376,7 @@ impl Rows for CompactEachRow {
 
 impl Writer for CompactEachRow {
     fn begin(&mut self, out: &mut Vec<u8>) -> Result<()> {
-        if self.names {
-            self.texts(self.header.iter().map(|(n, _)| n.clone()), out);
-        }
-        if self.types {
-            self.texts(self.header.iter().map(|(_, t)| t.to_string()), out);
-        }
+        self.heading.iter().for_each(|row| self.texts(row, out));
         Ok(())
     }
 
@@ -392,12 +385,12 @@ impl Writer for CompactEachRow {
     }
 
     fn fail(&mut self, message: &str, out: &mut Vec<u8>) -> bool {
-        self.texts(std::iter::once(message.to_string()), out);
+        self.texts(&[message.to_string()], out);
         true
     }
 
     fn bare(&self) -> Option<&dyn Rows> {
-        if self.names || self.types { None } else { Some(self) }
+        if self.heading.is_empty() { Some(self) } else { None }
     }
 }
 

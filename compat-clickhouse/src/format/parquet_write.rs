@@ -75,7 +75,7 @@ fn failed(e: ParquetError) -> Error {
 impl Parquet {
     pub fn new(header: &[(String, Type)], o: &FormatOptions) -> Result<Parquet> {
         if let Some((name, _)) =
-            header.iter().find(|(_, ty)| ty.is_or_holds(|own| matches!(own, Type::Tuple(all) if all.is_empty())))
+            header.iter().find(|(_, ty)| ty.is_or_holds(|own| matches!(own.base(), Type::Tuple(all) if all.is_empty())))
         {
             return Err(Error::new(Code::BadArguments, format!("Parquet has no empty tuples, as column {name} has")));
         }

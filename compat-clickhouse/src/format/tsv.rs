@@ -1,31 +1,29 @@
 //! TabSeparated and TSKV, written.
 
 use super::FormatOptions;
-use super::write::{Row, Rows, Summary, Writer, all_rows, printers};
+use super::write::{Heading, Row, Rows, Summary, Writer, all_rows, heading, printers};
 use crate::block::Block;
 use olly_types::text::{Style, write_escaped};
 use olly_types::{Result, Type};
 
 /// TabSeparated, raw or escaped, with or without names and types.
 pub struct Tsv {
-    header: Vec<(String, Type)>,
+    heading: Heading,
     options: FormatOptions,
     raw: bool,
-    names: bool,
-    types: bool,
 }
 
 impl Tsv {
     pub fn new(header: Vec<(String, Type)>, options: FormatOptions, raw: bool, names: bool, types: bool) -> Tsv {
-        Tsv { header, options, raw, names, types }
+        Tsv { heading: heading(&header, names, types), options, raw }
     }
 
     fn line_end(&self, out: &mut Vec<u8>) {
         out.extend_from_slice(if self.options.tsv_crlf { b"\r\n" } else { b"\n" });
     }
 
-    fn texts(&self, texts: impl Iterator<Item = String>, out: &mut Vec<u8>) {
-        for (i, t) in texts.enumerate() {
+    fn texts(&self, texts: &[String], out: &mut Vec<u8>) {
+        for (i, t) in texts.iter().enumerate() {
             if i > 0 {
                 out.push(b'\t');
             }
@@ -57,12 +55,7 @@ impl Rows for Tsv {
 
 impl Writer for Tsv {
     fn begin(&mut self, out: &mut Vec<u8>) -> Result<()> {
-        if self.names {
-            self.texts(self.header.iter().map(|(n, _)| n.clone()), out);
-        }
-        if self.types {
-            self.texts(self.header.iter().map(|(_, t)| t.to_string()), out);
-        }
+        self.heading.iter().for_each(|row| self.texts(row, out));
         Ok(())
     }
 
@@ -71,7 +64,7 @@ impl Writer for Tsv {
     }
 
     fn bare(&self) -> Option<&dyn Rows> {
-        if self.names || self.types { None } else { Some(self) }
+        if self.heading.is_empty() { Some(self) } else { None }
     }
 
     fn end(&mut self, summary: &Summary, out: &mut Vec<u8>) -> Result<()> {

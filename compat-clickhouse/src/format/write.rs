@@ -134,6 +134,16 @@ pub fn writer(name: &str, header: &[(String, Type)], options: &FormatOptions) ->
     })
 }
 
+/// The rows of texts above the others in the formats …WithNames and …WithNamesAndTypes.
+pub(super) type Heading = Vec<Vec<String>>;
+
+/// That of these columns, with a row of their `names` and one of their `types`.
+pub(super) fn heading(header: &[(String, Type)], names: bool, types: bool) -> Heading {
+    let names = names.then(|| header.iter().map(|(name, _)| name.clone()).collect());
+    let types = types.then(|| header.iter().map(|(_, ty)| ty.to_string()).collect());
+    names.into_iter().chain(types).collect()
+}
+
 /// Printers of a block's columns.
 pub(super) fn printers<'a>(block: &'a Block, o: &'a FormatOptions) -> Result<Vec<Printer<'a>>> {
     block.columns.iter().map(|(_, ty, array)| Printer::new(array, ty, &o.text)).collect()

@@ -1,10 +1,11 @@
 //! Resource and scope of a run of records: read once, stored once per block, repeated by number.
 
-use super::any::{read_attribute, write_hex};
+use super::any::read_attribute;
 use super::reject::{Fault, Reason};
 use super::wire::{Field, Malformed, Walk};
 use crate::columns::{AttrBuf, DictCol, InternedMaps};
 use arrow::array::ArrayRef;
+use olly_types::text::write_hex;
 use olly_types::{Result, hash};
 
 /// Field numbers shared by ResourceLogs, ResourceSpans and ResourceMetrics, and by their scope messages.

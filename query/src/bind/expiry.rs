@@ -10,7 +10,7 @@ use crate::exec::QueryEnv;
 use crate::expr::{Expr, may_fail, of_ttl};
 use crate::plan::{Bound, Plan};
 use crate::sql::display::{format_expr, quoted_ident};
-use crate::sql::rewrite::{for_each_child, is_within};
+use crate::sql::rewrite::{beside_columns, for_each_child, is_within};
 use crate::sql::{ast, expression_of};
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
 use olly_types::text::quote;
@@ -97,38 +97,58 @@ pub(super) fn moment(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr)
     let columns = super::visible(&table.columns);
     let is_elsewhere = *env.context.time_zone != *crate::time::SERVER.name();
     let server = is_elsewhere.then(|| env.as_of_server().ok().map(Arc::new)).flatten();
-    // A few functions take no wide times: as many as can be are widened.
-    let wide = [widened, widened_alone].into_iter().find_map(|wider: fn(&Type) -> Type| {
+    // The text is joined to others, in which no alias of this one may hide a column.
+    let unhidden = beside_columns([time], &table.columns).and_then(|text| expression_of(&text.concat()));
+    let (time, binder) = (unhidden.as_ref().unwrap_or(time), Binder::new(env, None));
+    let with_wide = |is_wide: &mut dyn FnMut() -> bool| {
         let mut wide = time.clone();
-        widen(&Binder::new(env, None), &mut wide, &columns, wider);
+        widen(&binder, &mut wide, &columns, is_wide);
         if let Some(server) = &server {
             begin_days(&Binder::new(server, None), &mut wide, &columns);
         }
-        Binder::new(env, None).standalone(&wide, &columns).is_ok().then_some(wide)
+        binder.standalone(&wide, &columns).is_ok().then_some(wide)
+    };
+    let mut times = 0;
+    let all = with_wide(&mut || {
+        times += 1;
+        true
+    });
+    // A few functions take no wide times (`d % 60`): the others are widened all the same.
+    let wide = all.or_else(|| {
+        let (mut chosen, mut widest) = (Vec::new(), None);
+        for _ in 0..times {
+            let mut choices = chosen.iter().copied().chain([true]);
+            let tried = with_wide(&mut || choices.next().unwrap_or(false));
+            chosen.push(tried.is_some());
+            widest = tried.or(widest);
+        }
+        widest
     });
     let time = format_expr(wide.as_ref().unwrap_or(time));
     // A day begins in the server's zone, whoever asks.
     format!("toDateTime64({time}, 0, '{}')", crate::time::SERVER.name())
 }
 
-/// Gives what an expression reads of its columns `wider` types: what is added to their times does not wrap then.
-fn widen(binder: &Binder<'_>, e: &mut ast::Expr, columns: &[(String, Type)], wider: fn(&Type) -> Type) {
+/// Gives the times that an expression reads of its columns wider types: what is added to them does not wrap then. `is_wide` is asked of each in turn.
+fn widen(binder: &Binder<'_>, e: &mut ast::Expr, columns: &[(String, Type)], is_wide: &mut dyn FnMut() -> bool) {
     match &mut e.kind {
         ast::ExprKind::Identifier(_) => {}
         ast::ExprKind::Lambda(lambda) => {
             let free = beside_parameters(lambda, columns);
-            return widen(binder, &mut lambda.body, &free, wider);
+            return widen(binder, &mut lambda.body, &free, is_wide);
         }
-        _ => return for_each_child(e, &mut |e| widen(binder, e, columns, wider)),
+        _ => return for_each_child(e, &mut |e| widen(binder, e, columns, is_wide)),
     }
     let Ok(Expr { ty, .. }) = binder.standalone(e, columns) else { return };
     let text = match ty.base() {
         Type::Date => format!("toDate32({})", format_expr(e)),
         Type::DateTime(_) => format!("toDateTime64({}, 0)", format_expr(e)),
-        _ if wider(&ty) != ty => format!("CAST({}, {})", format_expr(e), quote(&wider(&ty).to_string())),
+        _ if widened(&ty) != ty => format!("CAST({}, {})", format_expr(e), quote(&widened(&ty).to_string())),
         _ => return,
     };
-    if let Ok(wide) = expression_of(&text) {
+    if is_wide()
+        && let Ok(wide) = expression_of(&text)
+    {
         *e = wide;
     }
 }
@@ -151,11 +171,6 @@ fn widened(ty: &Type) -> Type {
         Type::Tuple(elements) => Type::Tuple(elements.iter().map(|(name, ty)| (name.clone(), widened(ty))).collect()),
         other => other.clone(),
     }
-}
-
-/// The same, but not inside of arrays, tuples and maps.
-fn widened_alone(ty: &Type) -> Type {
-    if ty.base().is_temporal() { widened(ty) } else { ty.clone() }
 }
 
 /// Gives the days of which an expression makes times (`toDateTime(d)`, `d + INTERVAL 1 HOUR`) their beginning in the server's zone,

@@ -24,6 +24,10 @@ pub(super) fn check(written: &str, function: &str, args: &[Expr], context: &Eval
             }
             _ => Ok(()),
         },
+        // ClickHouse does look into the former, and its type does not go by the latter.
+        (_, [_, set]) if function.ends_with("IgnoreSet") && (set.as_literal().is_none() || set.ty.is_nullable()) => {
+            Err(Error::unsupported(format!("{function} of a set that is no constant, or Nullable")))
+        }
         ("hex" | "bin", [arg]) => has_digits(function, arg.ty.base()),
         ("transform", [x, sought, ..]) => {
             can_be_found(sought, x.ty.base(), context)?;

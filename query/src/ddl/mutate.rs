@@ -443,7 +443,7 @@ fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, col
         let ty = quote(&column.ty.to_string());
         // No comparison tells -0 from 0, and states have none.
         let in_all = column.ty.is_or_holds(|ty| ty.base().is_float() || matches!(ty, Type::AggregateFunction(_)));
-        let text = beside_columns([&expression_of(text)?], std::slice::from_ref(column))?.concat();
+        let text = beside_columns([&expression_of(text)?], &now.columns)?.concat();
         let value = expression_of(&text)?;
         let differs = if in_all { "1".to_string() } else { format!("CAST({text}, {ty}) IS DISTINCT FROM {own}") };
         let filter = expression_of(&differs)?;

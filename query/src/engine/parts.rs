@@ -12,7 +12,6 @@ use olly_types::ty::Wide;
 use olly_types::{Result, TableId, TenantId, Type, Value, limits};
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
-use std::fmt::Write as _;
 use std::sync::Arc;
 
 /// So many parts of a table are known at most, and of so many tables.
@@ -449,10 +448,7 @@ pub fn partition_id(values: &[(Value, Type)]) -> String {
         field(value, ty, &mut bytes);
     }
     let hash = sip::hash128(&bytes, 0, 0).to_le_bytes();
-    hash.iter().fold(String::new(), |mut out, byte| {
-        let _ = write!(out, "{byte:02x}");
-        out
-    })
+    hash.into_iter().flat_map(olly_types::text::hex_pair).map(char::from).collect()
 }
 
 /// A value as ClickHouse hashes it: the number of its kind, and its bytes.

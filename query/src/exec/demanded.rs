@@ -304,7 +304,9 @@ pub fn check(
     let s = &env.settings;
     let conditions = predicates(filters, named);
     let used = |index: &Index| conditions.iter().any(|(e, columns)| index.answers(e, columns));
-    let unused = |code: Code, text: String| if empty()? { Ok(()) } else { Err(Error::new(code, text)) };
+    let unused = |code: Code, text: String| {
+        if empty()? { Ok(()) } else { Err(Error::new(code, crate::sql::without_secrets(&text))) }
+    };
     if s.bool_or("force_primary_key", false)? && !used(&Index::primary(env, schema)?) {
         let text =
             format!("Primary key ({}) is not used and setting 'force_primary_key' is set", schema.primary_key_text);

@@ -15,7 +15,10 @@ pub(super) const CATCHING: [&str; 2] = ["__computed", "__orFalse"];
 
 /// An error as that of a TTL, of which the statement has no word. It does not advise `toUInt16OrZero`: zero days delete a row at once.
 pub(crate) fn of_ttl(e: Error, text: &str) -> Error {
-    if e.is_cut_short() { e } else { Error { message: format!("{} (TTL {text})", without_advice(&e.message)), ..e } }
+    if e.is_cut_short() {
+        return e;
+    }
+    Error { message: format!("{} (TTL {})", without_advice(&e.message), crate::sql::without_secrets(text)), ..e }
 }
 
 /// The arguments of a call of one of [`CATCHING`]; nothing for another.

@@ -162,20 +162,10 @@ fn convert_valid(
     let mask = arrow::array::BooleanArray::new(nulls.inner().clone(), None);
     let kept = arrow::compute::filter(array, &mask).map_err(internal)?;
     let kept = plain(&without_nulls(&kept, from)?, inner, outer, context, on_error)?;
-    let mut next = 0u32;
-    let spread: arrow::array::UInt32Array = nulls
-        .iter()
-        .map(|valid| {
-            valid.then(|| {
-                next += 1;
-                next - 1
-            })
-        })
-        .collect();
     if kept.is_empty() {
         return array_of(&vec![Value::default_of(outer); array.len()], outer);
     }
-    metered::take(&kept, &spread).map_err(internal)
+    metered::take(&kept, &olly_types::views::places_of_present(&nulls)).map_err(internal)
 }
 
 /// Neither type is Nullable or LowCardinality.

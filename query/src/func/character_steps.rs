@@ -15,9 +15,19 @@ pub(super) fn end_of(s: &[u8], at: usize) -> usize {
     (at + s.get(at).map_or(1, |b| length(*b))).min(s.len())
 }
 
+/// Whether a byte begins a character: all do that are not made to continue one.
+pub(super) fn begins(byte: u8) -> bool {
+    byte & 0xC0 != 0x80
+}
+
 /// Characters as `lengthUTF8` counts them: the bytes that begin one.
 pub(super) fn count(s: &[u8]) -> usize {
-    s.iter().filter(|b| **b & 0xC0 != 0x80).count()
+    s.iter().filter(|b| begins(**b)).count()
+}
+
+/// Where these bytes are, and then the end of the text.
+pub(super) fn borders(s: &[u8]) -> impl Iterator<Item = usize> {
+    s.iter().enumerate().filter(|(_, b)| begins(**b)).map(|(at, _)| at).chain([s.len()])
 }
 
 /// Where the character starts that is `n` behind the one at `at`.
@@ -37,7 +47,7 @@ pub(super) fn backward(s: &[u8], n: u64) -> (usize, u64) {
     let (mut at, mut steps) = (s.len(), 0);
     while at > 0 && steps < n {
         at -= 1;
-        while at > 0 && s[at] & 0xC0 == 0x80 {
+        while at > 0 && !begins(s[at]) {
             at -= 1;
         }
         steps += 1;

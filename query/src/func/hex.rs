@@ -5,7 +5,7 @@ use super::string::{strings, transform};
 use super::text::{Texts, build};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use arrow::array::ArrayRef;
-use olly_types::text::hex_digit;
+use olly_types::text::{capital_hex_pair, hex_digit};
 use olly_types::{Error, Result, Type};
 
 const BASE: Function = Function { family: Family::String, arity: (1, 1), ..FUNCTION };
@@ -54,18 +54,12 @@ fn hex_type(args: &[Arg]) -> Result<Type> {
     if fine { Ok(Type::String) } else { Err(illegal(ty, "hex")) }
 }
 
-/// The two hexadecimal digits of a byte, in capitals.
-#[inline]
-pub(super) fn digits_of(byte: u8) -> [u8; 2] {
-    [byte >> 4, byte & 15].map(|half| b"0123456789ABCDEF"[usize::from(half)])
-}
-
 /// Two digits for each byte.
 fn put(bytes: &[u8], out: &mut Vec<u8>) {
     let start = out.len();
     out.resize(start + 2 * bytes.len(), 0);
     for (pair, b) in out[start..].as_chunks_mut::<2>().0.iter_mut().zip(bytes) {
-        *pair = digits_of(*b);
+        *pair = capital_hex_pair(*b);
     }
 }
 

@@ -118,8 +118,7 @@ fn truncate(call: &Call<'_>) -> Result<ArrayRef> {
         let texts = Texts::of(call, 1)?;
         return build(call.rows, |row, out| {
             let s = texts.get(row);
-            let mut starts = s.iter().enumerate().filter(|(_, b)| **b & 0xC0 != 0x80).map(|(at, _)| at);
-            let end = starts.nth(width as usize).unwrap_or(s.len());
+            let end = super::character_steps::borders(s).nth(width as usize).unwrap_or(s.len());
             out.extend_from_slice(s.get(..end).unwrap_or(s));
             Ok(())
         });

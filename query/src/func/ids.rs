@@ -5,7 +5,7 @@ use super::other::generator;
 use super::text::{Texts, build, of_string};
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls};
 use arrow::array::{ArrayRef, AsArray};
-use olly_types::text::{uuid_from_halves, uuid_to_halves};
+use olly_types::text::{capital_hex_pair, uuid_from_halves, uuid_to_halves};
 use olly_types::{Result, Type};
 use parking_lot::Mutex;
 use rand::Rng;
@@ -98,7 +98,7 @@ pub const FUNCTIONS: &[Function] = &[
             let numbers = vals::<u64>(c, 0)?;
             build(c.rows, |row, out| {
                 let [_, _, bytes @ ..] = numbers.get(row).to_be_bytes();
-                let parts = bytes.map(super::hex::digits_of).map(|[high, low]| [b':', high, low]);
+                let parts = bytes.map(capital_hex_pair).map(|[high, low]| [b':', high, low]);
                 out.extend_from_slice(&parts.as_flattened()[1..]);
                 Ok(())
             })

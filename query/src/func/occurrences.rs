@@ -67,8 +67,7 @@ fn count(call: &Call<'_>, letters: Letters) -> Result<ArrayRef> {
         let (s, needle) = (letters.folded(texts.get(row), &mut text), letters.folded(needles.get(row), &mut sought));
         let mut skip = starts.get(row).saturating_sub(1) as usize;
         if letters.utf8 && skip > 0 {
-            let mut characters = s.iter().enumerate().filter(|(_, b)| **b & 0xC0 != 0x80);
-            skip = characters.nth(skip).map_or(s.len(), |(at, _)| at);
+            skip = super::character_steps::borders(s).nth(skip).unwrap_or(s.len());
         }
         match s.get(skip..) {
             Some(rest) if !needle.is_empty() => memchr::memmem::find_iter(rest, needle).count() as u64,

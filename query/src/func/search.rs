@@ -437,8 +437,7 @@ pub(super) fn position(call: &Call<'_>, places: (usize, usize), letters: Letters
         let s = letters.folded(texts.get(row), &mut text);
         let mut skip = starts.get(row).saturating_sub(1) as usize;
         if utf8 && skip > 0 {
-            let starts = s.iter().enumerate().filter(|(_, b)| **b & 0xC0 != 0x80).map(|(i, _)| i);
-            skip = starts.chain([s.len()]).nth(skip).unwrap_or(s.len() + 1);
+            skip = super::character_steps::borders(s).nth(skip).unwrap_or(s.len() + 1);
         }
         let found = match s.get(skip..) {
             Some(tail) => match &constant {

@@ -356,5 +356,5 @@ pub(super) fn pairs(call: &Call<'_>, f: impl Fn(&[u8], &[u8]) -> bool) -> Result
 
 /// Whether no character of UTF-8 goes on at this place.
 fn is_border(text: &[u8], at: usize) -> bool {
-    at == 0 || text.get(at).is_none_or(|byte| byte & 0xc0 != 0x80)
+    at == 0 || text.get(at).is_none_or(|byte| super::character_steps::begins(*byte))
 }

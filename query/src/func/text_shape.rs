@@ -1,6 +1,6 @@
 //! Texts cut at letters, lines and separators, overlaid and padded by characters, compared in any case; numbers in other bases.
 
-use super::character_steps::{backward, count, forward};
+use super::character_steps::{backward, borders, count, forward};
 use super::num::*;
 use super::string::{strings, transform};
 use super::text::{Texts, build, slices, want_string};
@@ -262,12 +262,6 @@ fn begins_with_letters(s: &[u8], part: &[u8]) -> bool {
     s.len() >= part.len()
 }
 
-/// Where the characters of a text begin, and its end.
-fn starts(s: &[u8]) -> Vec<usize> {
-    let begins = |(_, b): &(usize, &u8)| **b & 0xC0 != 0x80;
-    s.iter().enumerate().filter(begins).map(|(i, _)| i).chain([s.len()]).collect()
-}
-
 fn pad(call: &Call<'_>, left: bool) -> Result<ArrayRef> {
     /// Characters that may be asked for.
     const MOST: i64 = 1_000_000;
@@ -284,11 +278,11 @@ fn pad(call: &Call<'_>, left: bool) -> Result<ArrayRef> {
             return Err(Error::new(Code::TooLargeStringSize, text));
         }
         let s = texts.get(row);
-        let own = starts(s);
+        let own: Vec<usize> = borders(s).collect();
         let kept = own.get(n as usize).copied().unwrap_or(s.len());
         let fill = fill.as_ref().map_or(&b" "[..], |f| f.get(row));
         let fill = if fill.is_empty() { b" " } else { fill };
-        let places = starts(fill);
+        let places: Vec<usize> = borders(fill).collect();
         let missing = (n as usize + 1).saturating_sub(own.len());
         // Bytes that begin no character belong to the one before them: one may be as long as the text.
         let rounds = missing.checked_div(places.len() - 1).map_or(0, |n| n + 1);

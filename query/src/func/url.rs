@@ -328,7 +328,7 @@ fn encode(s: &[u8], form: bool, out: &mut Vec<u8>) {
             b' ' if form => out.push(b'+'),
             b if b.is_ascii_alphanumeric() || b"-_.~".contains(b) => out.push(*b),
             b => {
-                let [high, low] = super::hex::digits_of(*b);
+                let [high, low] = olly_types::text::capital_hex_pair(*b);
                 out.extend([b'%', high, low]);
             }
         }

@@ -13,7 +13,7 @@ use arrow::array::ArrayRef;
 use olly_types::batch::{fitting_rows, spread_bytes};
 use olly_types::hash::ContentHasher;
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
-use olly_types::{Code, Error, RequestId, Result, TableId, TenantId, limits};
+use olly_types::{Code, Error, RequestId, Result, TableId, TenantId, Type, limits};
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
@@ -27,6 +27,19 @@ pub(super) const PIECE_BYTES: u64 = limits::ENTRY_BYTES * 3 / 4;
 /// Rows of a piece that has an id, however little was given of each.
 const PIECE_ROWS: usize = 65_536;
 
+/// The settings by which a value becomes one of another type.
+const CONVERSIONS: &[&str] = &[
+    "bool_false_representation",
+    "bool_true_representation",
+    "cast_ipv4_ipv6_default_on_conversion_error",
+    "cast_string_to_date_time_mode",
+    "date_time_input_format",
+    "date_time_output_format",
+    "date_time_overflow_behavior",
+    "decimal_check_overflow",
+    "session_timezone",
+];
+
 /// How one statement's blocks are known.
 pub(super) struct Ids {
     /// Tenants share tables, so an id is of one of them.
@@ -35,10 +48,12 @@ pub(super) struct Ids {
     passing: Option<TableId>,
     /// The columns that a table before the last fills otherwise than that would, each with its table.
     filled_before: Vec<(TableId, Arc<str>)>,
-    /// The tables before the last that have a column in another type, and so may change what is given.
-    converting: BTreeSet<TableId>,
+    /// The tables before the last that have a column in another type, and so may change what is given, with these types.
+    converting: Vec<(TableId, Type)>,
     /// Rows that are given again after a column has got another type may be stored as other values.
     table: Arc<TableSchema>,
+    /// So they may under other [`CONVERSIONS`]: those that are set, with their values.
+    conversions: Vec<String>,
     /// The columns whose defaults may give the same rows other keys the next time.
     drawn: Vec<Arc<str>>,
     /// `insert_deduplication_token`
@@ -103,8 +118,12 @@ impl Ids {
             tenant,
             passing: (table.engine == Engine::Null).then_some(table.id),
             filled_before: before().filter(fills_otherwise).map(|(front, c)| (front, Arc::clone(&c.name))).collect(),
-            converting: before().filter(converts).map(|(front, _)| front).collect(),
+            converting: before().filter(converts).map(|(front, c)| (front, c.ty.clone())).collect(),
             table: Arc::clone(table),
+            conversions: CONVERSIONS
+                .iter()
+                .filter_map(|name| Some(format!("{name}={}", env.settings.get(name)?)))
+                .collect(),
             drawn: drawn.map(|c| Arc::clone(&c.name)).collect(),
             by_rows: token.is_none(),
             token,
@@ -129,8 +148,13 @@ impl Ids {
         if self.by_rows {
             hash_rows(given, &self.table, &mut h)?;
             let filling = self.filled_before.iter().filter(|(_, name)| omits(given, name)).map(|(front, _)| front);
-            let fronts: BTreeSet<&TableId> = filling.chain(&self.converting).collect();
+            let fronts: BTreeSet<&TableId> = filling.chain(self.converting.iter().map(|(front, _)| front)).collect();
             fronts.iter().for_each(|front| h.field(&front.0.to_le_bytes()));
+            self.converting.iter().for_each(|(_, ty)| h.field(ty.to_string().as_bytes()));
+            let is_converted = |name: &str, ty: &Type| self.table.column_named(name).is_some_and(|c| c.ty != *ty);
+            if !self.converting.is_empty() || given.stated().any(|(name, ty, _)| is_converted(name, ty)) {
+                self.conversions.iter().for_each(|setting| h.field(setting.as_bytes()));
+            }
         }
         let number = self.seen.entry(h.finish()).or_default();
         h.field(&number.to_le_bytes());

@@ -71,13 +71,15 @@ fn secrets(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     // Brackets that are open, each with the number of its argument.
     let mut open: Vec<(Secret, usize)> = Vec::new();
-    let mut identified = false;
+    let (mut identified, mut described) = (false, false);
     let (mut before, mut last) = ("", lexer.next_token());
     while last.kind != TokenKind::End {
         let mut token = lexer.next_token();
         let start = token.start as usize;
         let behind = |word: &str| of(last).eq_ignore_ascii_case(word);
         identified |= behind("IDENTIFIED");
+        // Behind DESCRIBE TABLE stands a table function. ORDER BY … DESC is followed by no such word.
+        described |= (behind("DESCRIBE") || behind("DESC")) && of(token).eq_ignore_ascii_case("TABLE");
         let is_text = is_text(token.kind);
         let mut hidden = is_text && (behind("PASSWORD") || (identified && behind("BY")));
         if let Some((secret, argument)) = open.last_mut() {
@@ -102,7 +104,7 @@ fn secrets(text: &str) -> Vec<Range<usize>> {
         if opens(token.kind) {
             // The columns of a table of such a name are no call. These begin with a name, and most calls with a text.
             let is_call = || {
-                let is_listed = BEFORE_TABLES.iter().any(|word| word.eq_ignore_ascii_case(before));
+                let is_listed = !described && BEFORE_TABLES.iter().any(|word| word.eq_ignore_ascii_case(before));
                 let begins_with_name =
                     matches!(lexer.clone().next_token().kind, TokenKind::BareWord | TokenKind::QuotedIdent);
                 token.kind == TokenKind::LParen && !(is_listed && begins_with_name || are_names(lexer.clone()))
@@ -193,6 +195,7 @@ mod tests {
                 "FROM remote(concat('h'), concat('d'), 't', 'u', 'x')",
                 "FROM remote(concat('h'), concat('d'), 't', @, @)",
             ),
+            ("DESC TABLE s3(named, key = 'x')", "DESC TABLE s3(named, @)"),
             ("SELECT `encrypt`('m', s, 'x')", "SELECT `encrypt`('m', @)"),
             ("ENGINE = MySQL('h', 'd', 't', 'u', 'x')", "ENGINE = MySQL('h', @)"),
             ("SELECT decrypt('m', s, 'cut", "SELECT decrypt('m', @"),

@@ -301,17 +301,7 @@ pub(crate) fn decode_array(get: &mut Get<'_>, ty: &Type, rows: usize, room: &mut
             let nulls = NullBuffer::new(valid.finish());
             room.take(nulls.null_count(), of_null)?;
             let present = decode_present(get, ty, rows - nulls.null_count(), room)?;
-            let mut next = 0u32;
-            let index: UInt32Array = nulls
-                .iter()
-                .map(|valid| {
-                    valid.then(|| {
-                        next += 1;
-                        next - 1
-                    })
-                })
-                .collect();
-            compute::take(&present, &index, None).map_err(arrow)
+            compute::take(&present, &olly_types::views::places_of_present(&nulls), None).map_err(arrow)
         }
         2 => room.take(rows, of_null).map(|()| ::arrow::array::new_null_array(&ty.carrier(), rows)),
         n => Err(Error::damaged("a null marker of at most 2", n.to_string())),

@@ -129,13 +129,8 @@ fn decode_values(input: &mut Input<'_>, tag: u8, n: usize) -> Result<Texts> {
     let total = offsets.last().map_or(0, |end| *end as usize);
     input.room(total, 1)?;
     let packed = input.take(total / digits)?;
-    let bytes = if tag == HEX {
-        const DIGITS: &[u8; 16] = b"0123456789abcdef";
-        let digit = |n: u8| DIGITS.get(usize::from(n)).copied().unwrap_or(0);
-        packed.iter().flat_map(|b| [digit(b >> 4), digit(b & 15)]).collect()
-    } else {
-        packed.to_vec()
-    };
+    let bytes =
+        if tag == HEX { packed.iter().flat_map(|b| crate::text::hex_pair(*b)).collect() } else { packed.to_vec() };
     Ok(Texts { offsets, bytes })
 }
 

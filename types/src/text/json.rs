@@ -1,6 +1,7 @@
 //! Values in JSON.
 
 use super::builder::ColumnBuilder;
+use super::hex::{capital_hex_pair, hex_pair};
 use super::number::{read_decimal, read_float, read_int};
 use super::read::{Cursor, member_of_number, moment_as_number, parse_text, time_within};
 use super::{JsonInput, MAX_DEPTH, TextOptions};
@@ -46,9 +47,7 @@ pub fn write_json_content(s: &[u8], escapes: JsonEscapes, out: &mut Vec<u8>) {
             b'"' => b"\\\"",
             b'/' if escapes.slashes => b"\\/",
             0..=0x1f => {
-                let digits = if escapes.capitals { b"0123456789ABCDEF" } else { b"0123456789abcdef" };
-                long[4] = digits[usize::from(b >> 4)];
-                long[5] = digits[usize::from(b & 15)];
+                [long[4], long[5]] = if escapes.capitals { capital_hex_pair(*b) } else { hex_pair(*b) };
                 &long
             }
             0xe2 if escapes.separators && matches!(s.get(i + 1..i + 3), Some([0x80, 0xa8 | 0xa9])) => {

@@ -8,6 +8,7 @@ mod best_effort;
 mod builder;
 mod column;
 mod day_time;
+mod hex;
 mod json;
 mod net;
 mod number;
@@ -27,13 +28,13 @@ pub use best_effort::{BestEffort, parse_best_effort, spells_a_day};
 pub use builder::ColumnBuilder;
 pub use column::to_text;
 pub use day_time::within as within_time;
+pub use hex::{capital_hex_pair, hex_digit, hex_pair, write_hex};
 pub use json::{
     JsonEscapes, read_json, read_json_text, read_json_text_as, skip_brackets, skip_json, write_json_content,
     write_json_string,
 };
 pub use net::{
-    Uuid, hex_digit, parse_ipv4, parse_ipv6, parse_uuid, uuid_from_halves, uuid_to_halves, write_ipv4, write_ipv6,
-    write_uuid,
+    Uuid, parse_ipv4, parse_ipv6, parse_uuid, uuid_from_halves, uuid_to_halves, write_ipv4, write_ipv6, write_uuid,
 };
 pub use number::{
     ParsedInt, parse_bool, parse_decimal, parse_float, parse_size, read_float, read_int, write_decimal, write_float32,

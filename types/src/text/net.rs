@@ -1,5 +1,6 @@
 //! UUID and IP addresses in text. Invariant: carriers are in sort order (UUID's second half first, DESIGN D6).
 
+use super::hex::{hex_digit, hex_pair};
 use crate::error::{Code, Error, Result};
 use std::net::{Ipv4Addr, Ipv6Addr};
 
@@ -27,29 +28,13 @@ const UUID_PLACES: [usize; 16] = [0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28,
 
 /// `8-4-4-4-12` in lower case.
 pub fn write_uuid(carrier: &[u8], out: &mut Vec<u8>) {
-    const HEX: &[u8; 16] = b"0123456789abcdef";
     let (high, low) = uuid_to_halves(carrier);
     let bytes = ((u128::from(high) << 64) | u128::from(low)).to_be_bytes();
     let mut text = [b'-'; 36];
     for (at, b) in UUID_PLACES.iter().zip(&bytes) {
-        (text[*at], text[*at + 1]) = (HEX[usize::from(b >> 4)], HEX[usize::from(b & 15)]);
+        [text[*at], text[*at + 1]] = hex_pair(*b);
     }
     out.extend_from_slice(&text);
-}
-
-/// The value of a hexadecimal digit, 255 of another byte. By a table: in ids no processor guesses whether a letter comes next.
-#[inline]
-pub fn hex_digit(byte: u8) -> u8 {
-    static VALUES: [u8; 256] = {
-        let (mut values, mut i) = ([u8::MAX; 256], 0);
-        while i < 16 {
-            values[b"0123456789abcdef"[i] as usize] = i as u8;
-            values[b"0123456789ABCDEF"[i] as usize] = i as u8;
-            i += 1;
-        }
-        values
-    };
-    VALUES[usize::from(byte)]
 }
 
 /// 36 characters with dashes, or 32 hex digits; the carrier's bytes.
@@ -140,7 +125,7 @@ pub fn write_ipv6(bytes: &[u8], out: &mut Vec<u8>) {
             return write_ipv4(tail, out);
         }
         let digits = (words[i] | 1).ilog2() / 4 + 1;
-        out.extend((0..digits).rev().map(|place| b"0123456789abcdef"[usize::from(words[i] >> (4 * place) & 15)]));
+        out.extend_from_slice(&words[i].to_be_bytes().map(hex_pair).as_flattened()[4 - digits as usize..]);
         i += 1;
     }
 }

@@ -16,6 +16,7 @@ use crate::exec::{QueryEnv, run};
 use crate::plan::{Bound, Plan};
 use crate::sql::ast::{Explain, ExplainKind, Query, Statement, StatementKind};
 use crate::sql::display::{format_query, format_statement};
+use crate::sql::without_secrets;
 use datafusion::logical_expr::LogicalPlan;
 use datafusion::physical_plan::{ExecutionPlan, displayable};
 use olly_types::port::ScanPlan;
@@ -31,7 +32,7 @@ pub fn explain(env: &Arc<QueryEnv>, e: &Explain) -> Result<Outcome> {
     match e.kind {
         ExplainKind::Ast => lines(&ast::tree(&e.statement, settings.on("graph", false))?),
         ExplainKind::Syntax => {
-            let text = syntax(&e.statement, &settings)?;
+            let text = without_secrets(&syntax(&e.statement, &settings)?);
             if settings.on("single_record", true) { whole(text) } else { lines(&text) }
         }
         ExplainKind::Plan => {
@@ -60,7 +61,9 @@ pub fn explain(env: &Arc<QueryEnv>, e: &Explain) -> Result<Outcome> {
                 if settings.on("graph", false) {
                     return lines(&graph(plan.as_ref()));
                 }
-                lines(&displayable(plan.as_ref()).indent(settings.on("header", false)).to_string())
+                let text = displayable(plan.as_ref()).indent(settings.on("header", false)).to_string();
+                // The columns of a table's keys are named by their expressions.
+                lines(&text.lines().map(|line| without_secrets(line) + "\n").collect::<String>())
             })
         }
         ExplainKind::Estimate => {

@@ -6,6 +6,7 @@ use crate::expr::{Expr, ExprKind};
 use crate::plan::cut::{Count, Cut};
 use crate::plan::{AggCall, Bound, Col, ColId, Join, Pick, Plan, Scan, SortKey};
 use crate::sql::shown_arguments;
+use crate::sql::without_secrets;
 use olly_types::port::{Access, ScanPlan};
 use olly_types::text::{Printer, Style, TextOptions, Zone};
 use olly_types::value::array_of;
@@ -172,7 +173,8 @@ impl Steps<'_> {
     fn scan(&mut self, scan: &Scan, plan: &Plan) -> Step {
         let schema = scan.snapshot.schema();
         for (id, column, _) in &scan.columns {
-            let name = schema.column(column.column).map_or_else(|| column.column.to_string(), |c| c.name.to_string());
+            let name =
+                schema.column(column.column).map_or_else(|| column.column.to_string(), |c| without_secrets(&c.name));
             let name = match &column.access {
                 Access::Whole => name,
                 Access::MapValue(key) => format!("{name}[{}]", self.value(&Value::bytes(key), &Type::String)),

@@ -212,27 +212,11 @@ impl Writer {
         }
     }
 
-    /// An operand before the `next` one. Without its quotes `interval * d` would be so many days.
-    fn before(&mut self, e: &Expr, next: Option<&Expr>) {
-        let word = match next.map(|next| &next.kind) {
-            Some(ExprKind::Identifier(parts)) => parts.first().map_or("", |first| &first.value),
-            Some(ExprKind::Function(f)) => &f.name,
-            _ => "",
-        };
-        self.operand_but(e, crate::sql::unit_of(word.as_bytes()).map(|_| "INTERVAL"));
-    }
-
-    /// An operand in a place where this word, if there is one, would be no name.
-    fn operand_but(&mut self, e: &Expr, word: Option<&str>) {
-        match &e.kind {
-            ExprKind::Identifier(parts)
-                if let ([name], None, false) = (parts.as_slice(), &e.alias, e.parenthesized)
-                    && word.is_some_and(|word| name.value.eq_ignore_ascii_case(word)) =>
-            {
-                quote_ident(&mut self.out, &name.value);
-            }
-            _ => self.expr(e, true),
-        }
+    /// The offset of a frame's bound, where `unbounded` would be no name.
+    fn offset(&mut self, e: &Expr) {
+        let start = self.out.len();
+        self.expr(e, true);
+        self.quote_first(start, "UNBOUNDED");
     }
 
     fn function(&mut self, f: &FunctionCall) {
@@ -253,12 +237,12 @@ impl Writer {
                 self.push(symbol);
             }
             (Some(Operator::In(symbol)), [a, b]) => {
-                self.before(a, Some(b));
+                self.expr(a, true);
                 self.push(symbol);
                 self.in_set(b);
             }
             (Some(Operator::Binary(symbol)), [a, b, rest @ ..]) => {
-                self.before(a, Some(b));
+                self.expr(a, true);
                 self.push(symbol);
                 self.expr(b, true);
                 for e in rest {
@@ -271,7 +255,7 @@ impl Writer {
                     if i > 0 {
                         self.push(symbol);
                     }
-                    self.before(a, args.get(i + 1));
+                    self.expr(a, true);
                 }
             }
             (Some(Operator::Element), [a, b]) => {
@@ -436,11 +420,11 @@ impl Writer {
             FrameBound::UnboundedFollowing => self.push("UNBOUNDED FOLLOWING"),
             FrameBound::CurrentRow => self.push("CURRENT ROW"),
             FrameBound::Preceding(e) => {
-                self.operand_but(e, Some("UNBOUNDED"));
+                self.offset(e);
                 self.push(" PRECEDING");
             }
             FrameBound::Following(e) => {
-                self.operand_but(e, Some("UNBOUNDED"));
+                self.offset(e);
                 self.push(" FOLLOWING");
             }
         }

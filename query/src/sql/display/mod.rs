@@ -9,6 +9,8 @@ mod query;
 mod statement;
 
 use super::ast::*;
+use super::lexer::{Lexer, TokenKind};
+use super::parser::begins_interval;
 
 /// A statement as text; over several lines as SHOW CREATE has it, or in one as `system.tables` has it.
 pub fn format_statement(s: &Statement, multiline: bool) -> String {
@@ -19,14 +21,14 @@ pub fn format_statement(s: &Statement, multiline: bool) -> String {
 pub fn format_statement_with(s: &Statement, multiline: bool, one_line_types: bool) -> String {
     let mut w = Writer { one_line_types, ..Writer::new(multiline) };
     w.statement(s);
-    w.out
+    w.text()
 }
 
 /// A query as text.
 pub fn format_query(q: &Query, multiline: bool) -> String {
     let mut w = Writer::new(multiline);
     w.query(q);
-    w.out
+    w.text()
 }
 
 /// A table of FROM in one line, without its alias and the database of its name.
@@ -37,35 +39,35 @@ pub(crate) fn format_bare_table(t: &TableExpr) -> String {
         kind => w.table_kind(kind),
     }
     w.table_modifiers(t);
-    w.out
+    w.text()
 }
 
 /// An expression in one line, with its alias if it has one.
 pub fn format_expr(e: &Expr) -> String {
     let mut w = Writer::new(false);
     w.expr(e, false);
-    w.out
+    w.text()
 }
 
 /// The same where no alias may follow, as in the clauses of CREATE TABLE: `(a AS b)`.
 pub fn format_bare(e: &Expr) -> String {
     let mut w = Writer::new(false);
     w.bare(e);
-    w.out
+    w.text()
 }
 
 /// The query of a projection in one line.
 pub fn format_projection(q: &Query) -> String {
     let mut w = Writer { in_projection: true, ..Writer::new(false) };
     w.query(q);
-    w.out
+    w.text()
 }
 
 /// A sorting key with its directions.
 pub fn format_sorting_key(key: &Expr, descending: &Descending) -> String {
     let mut w = Writer::new(false);
     w.sorting_key(key, descending);
-    w.out
+    w.text()
 }
 
 /// A ratio of SAMPLE in whole numbers: `0.1` is `1 / 10`.
@@ -82,14 +84,14 @@ pub fn format_ratio(r: &SampleRatio) -> String {
 pub(super) fn format_settings(list: &[SettingChange]) -> String {
     let mut w = Writer::new(false);
     w.settings_list(list);
-    w.out
+    w.text()
 }
 
 /// What stands in the parentheses behind a table's name, without these.
 pub fn format_elements(e: &TableElements) -> String {
     let mut w = Writer::new(false);
     w.elements(e, false);
-    w.out
+    w.text()
 }
 
 /// A command of ALTER TABLE as `system.mutations` has it.
@@ -98,14 +100,15 @@ pub fn format_alter_command(c: &AlterCommand) -> String {
     w.push("(");
     w.alter_command(c);
     w.push(")");
-    w.out
+    w.text()
 }
 
 /// Everything of ENGINE, its arguments and clauses: `engine_full` of `system.tables`.
 pub fn format_storage(s: &Storage) -> String {
     let mut w = Writer::new(false);
     w.storage(s);
-    let text = w.out.trim_start();
+    let text = w.text();
+    let text = text.trim_start();
     text.strip_prefix("ENGINE = ").unwrap_or(text).to_string()
 }
 
@@ -137,6 +140,27 @@ impl Writer {
             begins_with: false,
             among_arguments: false,
         }
+    }
+
+    /// All that was written. A name `interval` gets quotes where it would be the key word, as in `interval * d` and in
+    /// `x > interval GROUP BY day`: what follows decides that, so the parser is asked.
+    fn text(self) -> String {
+        const WORD: &[u8] = b"INTERVAL";
+        let bytes = self.out.as_bytes();
+        if !bytes.windows(WORD.len()).any(|some| some.eq_ignore_ascii_case(WORD)) {
+            return self.out;
+        }
+        let mut lexer = Lexer::new(bytes, 0, 0);
+        let tokens = std::iter::repeat_with(|| lexer.next_token()).take_while(|t| t.kind != TokenKind::End);
+        let (mut text, mut copied) = (String::new(), 0);
+        for (start, end) in tokens.map(|t| (t.start as usize, t.end as usize)) {
+            if bytes[start..end].eq_ignore_ascii_case(WORD) && begins_interval(&bytes[start..]) {
+                text.push_str(&self.out[copied..start]);
+                quote_ident(&mut text, &self.out[start..end]);
+                copied = end;
+            }
+        }
+        text + &self.out[copied..]
     }
 
     fn push(&mut self, s: &str) {

@@ -112,7 +112,7 @@ impl Writer {
     }
 
     /// Quotes the name with which the text from `start` on begins, if it would be read as this key word.
-    fn quote_first(&mut self, start: usize, word: &str) {
+    pub(super) fn quote_first(&mut self, start: usize, word: &str) {
         let text = self.out[start..].trim_start();
         let at = self.out.len() - text.len();
         if first_word(text).eq_ignore_ascii_case(word) {

@@ -13,20 +13,7 @@ impl Parser<'_> {
                 return Ok(statement);
             }
         }
-        const OTHERS: &[&str] = &[
-            "USER",
-            "ROLE",
-            "ROW POLICY",
-            "POLICY",
-            "QUOTA",
-            "SETTINGS PROFILE",
-            "PROFILE",
-            "NAMED COLLECTION",
-            "DATABASE",
-            "LIVE VIEW",
-            "DICTIONARY",
-        ];
-        for words in OTHERS {
+        for words in NO_SUCH_OBJECTS.iter().chain(&["DATABASE", "LIVE VIEW", "DICTIONARY"]) {
             if self.kw(words) {
                 return Ok(self.unsupported(start, format!("ALTER {words}")));
             }

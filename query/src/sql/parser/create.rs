@@ -69,26 +69,14 @@ impl Parser<'_> {
             let table = self.create_table()?;
             return Ok(StatementKind::CreateTable(Box::new(CreateTable { attach, dictionary: true, ..table })));
         }
-        const OTHERS: &[&str] = &[
+        for words in NO_SUCH_OBJECTS.iter().chain(&[
             "DICTIONARY",
             "FUNCTION",
-            "USER",
-            "ROLE",
-            "ROW POLICY",
-            "POLICY",
-            "QUOTA",
-            "SETTINGS PROFILE",
-            "PROFILE",
-            "NAMED COLLECTION",
-            "WORKLOAD",
-            "RESOURCE",
             "LIVE VIEW",
             "WINDOW VIEW",
             "UNIQUE INDEX",
             "HYPOTHETICAL INDEX",
-            "MASKING POLICY",
-        ];
-        for words in OTHERS {
+        ]) {
             if self.kw(words) {
                 return Ok(self.unsupported(start, format!("CREATE {words}")));
             }

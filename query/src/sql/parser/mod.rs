@@ -109,6 +109,29 @@ pub fn parse_expression_prefix(sql: &[u8], options: ParseOptions<'_>) -> Result<
     }
 }
 
+/// Whether the word `interval` at the start of `sql` is the key word, and no name.
+pub(super) fn begins_interval(sql: &[u8]) -> bool {
+    // A text may have thousands of them, and a name is mistaken for it only by the next few words.
+    const AHEAD: usize = 1024;
+    let mut p = Parser::new(sql.get(..AHEAD).unwrap_or(sql), 0, ParseOptions::stored());
+    matches!(p.interval_if_any(), Ok(Some(_)))
+}
+
+/// What CREATE, ALTER and DROP know in ClickHouse, and refuse by name here.
+const NO_SUCH_OBJECTS: &[&str] = &[
+    "USER",
+    "ROLE",
+    "ROW POLICY",
+    "POLICY",
+    "QUOTA",
+    "SETTINGS PROFILE",
+    "PROFILE",
+    "NAMED COLLECTION",
+    "WORKLOAD",
+    "RESOURCE",
+    "MASKING POLICY",
+];
+
 /// What joins statements.
 const PARALLEL: &str = "PARALLEL WITH";
 

@@ -20,7 +20,7 @@ impl Parser<'_> {
             "NULL" | "TRUE" | "FALSE" | "INF" | "INFINITY" | "NAN" => self.word_literal(),
             "DATE" | "TIMESTAMP" if self.string_at(1) => self.date_literal().map(Some),
             "CASE" => self.attempt(|p| p.case()),
-            "INTERVAL" if !self.word_at(1, "AS") => self.attempt(|p| p.interval()),
+            "INTERVAL" => self.interval_if_any(),
             _ if !call => Ok(None),
             "CAST" => self.cast_call().map(Some),
             "EXISTS" if self.at_subquery_at(2) => self.exists().map(Some),
@@ -74,6 +74,11 @@ impl Parser<'_> {
         self.expect_kw("END")?;
         let span = self.span_from(start);
         self.op(if with_operand { "caseWithExpression" } else { "multiIf" }, args, span)
+    }
+
+    /// Nothing where the word is a name.
+    pub(super) fn interval_if_any(&mut self) -> Parsed<Option<Expr>> {
+        if self.word_at(1, "AS") { Ok(None) } else { self.attempt(|p| p.interval()) }
     }
 
     /// `INTERVAL 5 MINUTE`, `INTERVAL '5' MINUTE`, `INTERVAL '1 hour 30 minute'`, `INTERVAL x + 1 DAY`

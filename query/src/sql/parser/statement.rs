@@ -334,25 +334,12 @@ impl Parser<'_> {
             self.expect_kw("TRUNCATE")?;
             DropAction::Truncate
         };
-        const OTHERS: &[&str] = &[
-            "USER",
-            "ROLE",
-            "ROW POLICY",
-            "POLICY",
-            "QUOTA",
-            "SETTINGS PROFILE",
-            "PROFILE",
-            "NAMED COLLECTION",
-            "WORKLOAD",
-            "RESOURCE",
-            "MASKING POLICY",
-        ];
         if action == DropAction::Drop {
             if self.at_words("INDEX") && self.peek_at(1).kind != TokenKind::Dot {
                 self.advance();
                 return self.drop_index();
             }
-            for words in OTHERS {
+            for words in NO_SUCH_OBJECTS {
                 if self.at_words(words) && self.peek_at(words.split(' ').count()).kind != TokenKind::Dot {
                     return Ok(self.unsupported(start, format!("DROP {words}")));
                 }
