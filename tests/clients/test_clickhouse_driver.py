@@ -185,6 +185,16 @@ def test_no_column_of_an_external_table_gets_lost(client, blocks, code):
     assert client.connection.receive_packet().exception.code == code
 
 
+def test_an_external_table_hides_a_stored_one_from_all_statements(client):
+    client.execute("CREATE TABLE t ENGINE = MergeTree ORDER BY a AS SELECT 1 AS a")
+    external = [{"name": "t", "structure": [("b", "String")], "data": [{"b": "x"}]}]
+    assert [row[:2] for row in client.execute("DESCRIBE t", external_tables=external)] == [("b", "String")]
+    for sql in ("TRUNCATE TABLE t", "DROP TABLE t", "DELETE FROM t WHERE 1", "INSERT INTO t SELECT 2"):
+        with pytest.raises(errors.ServerException, match="external table t"):
+            client.execute(sql, external_tables=external)
+    assert client.execute("SELECT * FROM t") == [(1,)]
+
+
 @pytest.mark.parametrize("end", [";", " ;\n", " -- why", " /* why */;"])
 def test_blocks_follow_values_that_have_no_rows(client, end):
     client.execute("CREATE TABLE t (a UInt8) ENGINE = MergeTree ORDER BY a")

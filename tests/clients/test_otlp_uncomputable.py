@@ -1,8 +1,9 @@
-"""Rows of OTLP for which a CHECK or a TTL of their table cannot be computed: they alone are refused, and their sender is told why."""
+"""Rows of OTLP for which a CHECK, a TTL or a default of their table cannot be computed: they alone are refused, and their sender is told why."""
 import time
 
 import pytest
 
+from lib.server import QueryError
 from test_otlp_http import count, logs, post, send_bodies, send_spans, service  # noqa: F401
 
 WORDS = ["1", "never", "2", "3", "soon", "later", "4"]
@@ -24,7 +25,7 @@ def test_the_other_rows_are_stored(own, service, case):
     server.query("CREATE MATERIALIZED VIEW lots ENGINE = MergeTree ORDER BY lot AS SELECT lot FROM otel_logs")
     told = send_bodies(server, service, *WORDS)
     assert told.rejected_log_records == 3
-    assert told.error_message.startswith("3 rejected: a CHECK or a TTL cannot be computed (the first in otel_logs: ") and "'never'" in told.error_message
+    assert told.error_message.startswith("3 rejected: a CHECK, a TTL or a default cannot be computed (the first in otel_logs: ") and "'never'" in told.error_message
     assert send_bodies(server, service, "none", "of these").rejected_log_records == 2
     server.query("OPTIMIZE TABLE otel_logs FINAL")
     assert server.query("SELECT Body, ScopeName FROM otel_logs ORDER BY Body").split() == ["1", "2", "3", "4"]
@@ -47,7 +48,7 @@ def test_thousands_of_rows_that_fail_among_others(own, service):
         if n % 3:
             record.attributes.add(key="days").value.int_value = n % 3
     status, answer, _ = post(server, "/v1/logs", request.SerializeToString())
-    assert status == 200 and b"1000 rejected: a CHECK does not hold" in answer and b"1000 rejected: a CHECK or a TTL cannot" in answer, answer
+    assert status == 200 and b"1000 rejected: a CHECK does not hold" in answer and b"1000 rejected: a CHECK, a TTL or a default cannot" in answer, answer
     assert server.query("SELECT count(), countIf(toUInt32(LogAttributes['n']) % 3 = 1) FROM otel_logs") == "1000\t1000\n"
 
 
@@ -56,6 +57,53 @@ def test_a_default_that_no_ttl_reads_refuses_nothing_beside_one_that_fails(own, 
     server.query("ALTER TABLE otel_logs ADD COLUMN n UInt8 MATERIALIZED intDiv(1, length(Body) - 2), MODIFY TTL toDateTime(Timestamp) + toIntervalDay(toUInt16(Body))")
     assert send_bodies(server, service, "1", "10", "x").rejected_log_records == 1
     assert count(server, service) == 2
+
+
+def made_again(server, name, columns):
+    """A table like otel_logs with more columns, and a default for the body."""
+    text = server.query("SHOW CREATE otel_logs", fmt="TSVRaw").replace("default.otel_logs", name)
+    return text.replace("`Body` String", f"{columns}, `Body` String DEFAULT 'none'")
+
+
+def test_a_default_that_fails_leaves_the_other_columns_alone(own, service):
+    server = own().start()
+    text = made_again(server, "otel_logs", "n UInt16 DEFAULT toUInt16(Body), twice UInt32 DEFAULT 2 * n, lot UInt64 DEFAULT rand64()")
+    server.query("DROP TABLE otel_logs")
+    server.query(text)
+    assert send_bodies(server, service, "1", "x").rejected_log_records == 0
+    rows = server.query("SELECT Body, lot FROM otel_logs ORDER BY Body")
+    assert rows.split()[::2] == ["1", "x"] and server.query("SELECT Body, lot FROM otel_logs ORDER BY Body") == rows
+    with pytest.raises(QueryError, match="'x'"):
+        server.query("SELECT twice FROM otel_logs")
+
+
+def test_a_row_is_refused_where_it_cannot_be_older_than_the_column_that_fails(own, service):
+    server = own().start()
+    text = made_again(server, "other", "n UInt16 DEFAULT toUInt16(Body), second DateTime DEFAULT toDateTime(Timestamp)")
+    server.query(text.replace("TTL toDateTime(Timestamp)", "TTL second"))
+    server.query("EXCHANGE TABLES other AND otel_logs")
+    assert send_bodies(server, service, "1", "x", "2").rejected_log_records == 1
+    server.query("OPTIMIZE TABLE otel_logs FINAL")
+    assert server.query("SELECT n, second = toDateTime(Timestamp) FROM otel_logs ORDER BY n") == "1\t1\n2\t1\n"
+
+
+def test_a_view_with_too_many_partitions_is_no_overload(own, service):
+    server = own().start()
+    server.query("CREATE MATERIALIZED VIEW v ENGINE = MergeTree PARTITION BY Body ORDER BY tuple() AS SELECT Body FROM otel_logs")
+    request = logs(service, *[time.time_ns()] * 101)
+    for n, record in enumerate(request.resource_logs[0].scope_logs[0].log_records):
+        record.body.string_value = str(n)
+    status, answer, _ = post(server, "/v1/logs", request.SerializeToString())
+    assert status == 400 and b"Too many partitions" in answer, answer
+
+
+def test_a_record_is_too_large_by_what_would_be_stored(own, service):
+    server = own().start()
+    request = logs(service, *[time.time_ns()] * 2)
+    request.resource_logs[0].scope_logs[0].log_records[0].body.bytes_value = bytes(13 << 20)
+    status, answer, _ = post(server, "/v1/logs", request.SerializeToString())
+    assert status == 200 and b"1 rejected: the record is larger" in answer, answer
+    assert count(server, service) == 1
 
 
 def test_an_array_that_no_ttl_reads_need_not_fit_its_nested(own, service):

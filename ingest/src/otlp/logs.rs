@@ -138,7 +138,9 @@ fn read<'a>(context: &Context, bytes: &'a [u8], scratch: &mut Scratch) -> Result
             other => other?,
         }
     }
-    match fault {
+    // As texts, bytes and lists take more than on the wire.
+    let is_large = (scratch.body.len() + scratch.attributes.size()) as u64 > limits::ROW_BYTES;
+    match fault.or(is_large.then_some(Reason::RowTooLarge)) {
         Some(reason) => Err(Fault::Row(reason)),
         None => Ok(record),
     }

@@ -68,7 +68,7 @@ impl Reason {
             Reason::NestedTooDeep => "a value is nested deeper than 64 levels (about 30 in JSON)",
             Reason::TooManyPartitions => "the request has records of more than 100 days",
             Reason::Constraint => "a CHECK does not hold",
-            Reason::Uncomputable => "a CHECK or a TTL cannot be computed",
+            Reason::Uncomputable => "a CHECK, a TTL or a default cannot be computed",
         }
     }
 }

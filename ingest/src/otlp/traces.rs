@@ -160,7 +160,11 @@ fn read<'a>(context: &Context, bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Re
             other => other?,
         }
     }
-    match fault {
+    // As texts, bytes and lists take more than on the wire.
+    let of_events = scratch.event_attributes.iter().take(scratch.events.len());
+    let of_links = scratch.link_attributes.iter().take(scratch.links.len());
+    let stored: usize = of_events.chain(of_links).chain([&scratch.attributes]).map(AttrBuf::size).sum();
+    match fault.or((stored as u64 > limits::ROW_BYTES).then_some(Reason::RowTooLarge)) {
         Some(reason) => Err(Fault::Row(reason)),
         None => Ok(record),
     }

@@ -116,9 +116,7 @@ impl From<Error> for Failure {
                 | Code::LimitExceeded
                 | Code::TooManySimultaneousQueries,
             )
-            | (Class::Reject, Code::NotEnoughSpace | Code::MemoryLimitExceeded | Code::TooManyParts) => {
-                Failure::overloaded(e.to_string())
-            }
+            | (Class::Reject, Code::NotEnoughSpace | Code::MemoryLimitExceeded) => Failure::overloaded(e.to_string()),
             (Class::Retry | Class::Fatal, _) => Failure::unavailable(e.to_string()),
             // Dropped a moment ago, or a view's table that is away: the sender is not at fault, and keeps its rows.
             (Class::Reject, Code::UnknownTable) => Failure::unavailable(e.to_string()),

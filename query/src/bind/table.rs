@@ -2,6 +2,7 @@
 
 use super::hints::nearest;
 use super::{Binder, Source, SourceColumn, Target};
+use crate::engine::Block;
 use crate::exec::numbers::Series;
 use crate::exec::system_rows::{Unmade, made, part_of_name};
 use crate::exec::{QueryEnv, TableRows};
@@ -23,6 +24,23 @@ pub fn find_table(env: &QueryEnv, database: Option<&str>, name: &str) -> Result<
         return Ok(t);
     }
     Err(unknown_table(env, db, name))
+}
+
+/// The rows of the external table that a name means, where the request has brought one: it hides all others of its name.
+pub(crate) fn external_table<'e>(env: &'e QueryEnv, name: &ast::TableName) -> Option<&'e Block> {
+    let found = env.external.iter().find(|(own, _)| name.database.is_none() && *own == name.name.value);
+    found.map(|(_, rows)| rows)
+}
+
+/// 48 for such a name in a statement that changes a table: it would change the one that is hidden.
+pub(crate) fn is_not_external(env: &QueryEnv, name: &ast::TableName) -> Result<()> {
+    match external_table(env, name) {
+        Some(_) => Err(Error::unsupported(format!(
+            "a change of the external table {} (name a stored one with its database)",
+            name.name.value
+        ))),
+        None => Ok(()),
+    }
 }
 
 /// [`find_table`], but a temporary table of the session comes first.
@@ -115,9 +133,7 @@ impl<'a> Binder<'a> {
     pub(crate) fn named_table(&self, t: &ast::TableName, alias: Option<String>) -> Result<(Plan, Source)> {
         let name = t.name.value.as_str();
         let database = t.database.as_ref().map(|d| d.value.as_str());
-        if database.is_none()
-            && let Some((_, block)) = self.env.external.iter().find(|(n, _)| n == name)
-        {
+        if let Some(block) = external_table(self.env, t) {
             return Ok(self.rows_source(block, alias, Some(("".into(), name.into()))));
         }
         if database.is_none()

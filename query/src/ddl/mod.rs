@@ -86,7 +86,14 @@ pub use turns::Turns;
 /// Runs a statement that is no query, INSERT, EXPLAIN, USE or SET.
 pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&str) -> Result<()>) -> Result<Outcome> {
     let _turns = turns::of_statement(env, kind)?;
+    let makes = matches!(
+        kind,
+        StatementKind::CreateTable(_) | StatementKind::CreateView(_) | StatementKind::CreateDictionary(_)
+    );
     for table in named_tables(kind) {
+        if !makes {
+            crate::bind::table::is_not_external(env, table)?;
+        }
         env.counters.uses(table.database.as_ref().map_or(&*env.database, |d| d.value.as_str()), &table.name.value);
     }
     match kind {

@@ -27,6 +27,9 @@ pub fn describe(env: &Arc<QueryEnv>, d: &ast::Describe) -> Result<Outcome> {
     };
     match &d.target.kind {
         ast::TableExprKind::Table(name) => {
+            if let Some(rows) = crate::bind::table::external_table(env, name) {
+                return plain(rows.columns.iter().map(|(name, ty, _)| (name.clone(), ty.clone())).collect());
+            }
             if d.temporary && env.session.temporary(&name.name.value).is_none() {
                 let text = format!("Temporary table `{}` doesn't exist", name.name.value);
                 return Err(Error::new(Code::UnknownTable, text));

@@ -59,14 +59,13 @@ const OF_CLOCK: &[&str] = &[
     "toStartOfTenMinutes",
 ];
 
-/// Those that ask the calendar. Months are not added in order: January 30 at noon and 31 at dawn end on the same day.
+/// Those that add days. Months are not added in order: January 30 at noon and 31 at dawn end on the same day.
+const ADDING_DAYS: &[&str] = &["addDays", "addWeeks", "subtractDays", "subtractWeeks"];
+
+/// Others that ask the calendar.
 const OF_CALENDAR: &[&str] = &[
-    "addDays",
-    "addWeeks",
     "dateDiff",
     "date_trunc",
-    "subtractDays",
-    "subtractWeeks",
     "toDate",
     "toDate32",
     "toLastDayOfMonth",
@@ -85,6 +84,8 @@ const OF_CALENDAR: &[&str] = &[
 
 /// Seconds by which an expression of the calendar may fall out of order, where clocks go back: no zone's have by as much since 1971.
 const SET_BACK: i64 = 12 * HOUR;
+/// The same where days are added: what ends in a day that a zone has skipped, as Samoa did in 2011, is of the day before.
+const SKIPPED: i64 = DAY + HOUR;
 
 /// The column of times that an expression is a function of, by functions that keep or turn their order.
 pub(super) fn time_of(e: &Expr) -> Option<&Expr> {
@@ -103,8 +104,14 @@ fn step(e: &Expr) -> Option<(&Expr, i64)> {
     let beside = |is: fn(&Type) -> bool| args.iter().any(|a| is(a.ty.base()));
     let (name, from, to) = (function.name, arg.ty.base(), e.ty.base());
     if !from.is_temporal() {
-        let shifted = matches!(name, "plus" | "minus") || name == "intDiv" && args.last()?.as_literal().is_some();
+        // Beside a signed divisor intDiv reads an unsigned number as signed.
+        let keeps_sign = |by: &Expr| by.ty.base().is_unsigned_integer() || !from.is_unsigned_integer();
+        let divides = name == "intDiv" && args.last().is_some_and(|by| by.as_literal().is_some() && keeps_sign(by));
+        let shifted = matches!(name, "plus" | "minus") || divides;
         return (from.is_integer() && to.is_integer() && shifted).then_some((arg, 0));
+    }
+    if ADDING_DAYS.contains(&name) {
+        return Some((arg, SKIPPED));
     }
     if OF_CALENDAR.contains(&name) {
         return Some((arg, SET_BACK));
@@ -115,8 +122,12 @@ fn step(e: &Expr) -> Option<(&Expr, i64)> {
     // Narrower numbers begin anew many times.
     let is_wide = to.is_temporal() || matches!(to, Type::UInt32 | Type::Int32 | Type::UInt64 | Type::Int64);
     let by_months = beside(|t| matches!(t, Type::Tuple(_) | Type::Interval(Month | Quarter | Year)));
-    let by_days = beside(|t| matches!(t, Type::Interval(Day | Week))) || matches!(to, Type::Date | Type::Date32);
-    (OF_MOMENT.contains(&name) && is_wide && !by_months).then_some((arg, if by_days { SET_BACK } else { 0 }))
+    let disorder = match to {
+        _ if beside(|t| matches!(t, Type::Interval(Day | Week))) => SKIPPED,
+        Type::Date | Type::Date32 => SET_BACK,
+        _ => 0,
+    };
+    (OF_MOMENT.contains(&name) && is_wide && !by_months).then_some((arg, disorder))
 }
 
 /// Whether an expression knows no other zone than UTC.

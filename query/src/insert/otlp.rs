@@ -21,7 +21,7 @@ use olly_types::command::Section;
 use olly_types::port::{CatalogView, Cause, Completed, Derive, InsertPipeline, Violation, WriteBlock};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, TableId, limits};
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
@@ -143,20 +143,9 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
                 violated.push(failed);
                 completion = whole(&section.batch);
             }
-            let completion = match completion.filter(|c| c.added.memory_bytes() <= room) {
-                Some(whole) => whole,
-                // A sender does not repeat what is refused. Without the columns the rows are as those from before they were added:
-                // who reads one that fails gets the error.
-                None => {
-                    let numbers = table.numbered.into_iter().chain(table.fold.as_ref().map(|fold| fold.arrival));
-                    let (read, kept) =
-                        (read_by_checks(&table, &[]), stale.into_iter().chain(numbers).collect::<Vec<_>>());
-                    let is_needed = |id: &ColumnId| read.contains(id) || kept.contains(id);
-                    let checks = BatchCompleter::new(env, &table, &section.batch, is_needed, None)?;
-                    let mut checked = Completion::of(env, &checks, &section.batch)?;
-                    checked.added.columns.retain(|c| kept.contains(&c.id));
-                    checked
-                }
+            let completion = match completion {
+                Some(whole) if whole.added.memory_bytes() <= room => whole,
+                _ => Completion::in_part(env, &table, &section.batch, room)?,
             };
             violated.extend(completion.apply(&mut section.batch)?);
             left = (!violated.is_empty()).then(|| section.clone());
@@ -168,18 +157,44 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
     Ok(Completed { blocks, violations })
 }
 
-/// The columns that a table's constraints and some other expressions need, also by way of the defaults of others.
-fn read_by_checks(table: &TableSchema, others: &[String]) -> Vec<ColumnId> {
-    let checks = table.constraints.iter().filter(|c| !c.assume).map(|c| &*c.expression);
-    inputs(table, checks.chain(others.iter().map(String::as_str)).collect()).iter().map(|c| c.id).collect()
+/// The columns that rows may be stored without: they are read as those from before the column are, with its default. Not the time by
+/// which parts are dropped, for that goes by what is stored.
+fn dispensable<'t>(table: &'t TableSchema, batch: &Batch) -> Vec<&'t ColumnDef> {
+    let is_time = |c: &ColumnDef| table.ttl.as_ref().is_some_and(|ttl| ttl.column == c.id);
+    let is_read_so = |c: &ColumnDef| table.is_young(c) || c.default.is_none() && c.former.is_none();
+    table.declared_stored().filter(|c| batch.column(c.id).is_none() && is_read_so(c) && !is_time(c)).collect()
 }
 
-/// Takes the rows out of a batch for which a constraint or a TTL of its table cannot be computed. An error names no row, so they are
-/// found by halves. What fails without any rows, or at a limit, is not their fault, and takes none.
+/// The stored columns that a batch lacks, but for some, what these were before, and their marks. All other marks are among them:
+/// without its mark a value is passed over.
+fn lacking_but<'t>(table: &'t TableSchema, batch: &Batch, left_out: &[&ColumnDef]) -> Vec<&'t ColumnDef> {
+    let lineages = left_out.iter().flat_map(|c| table.lineage(c));
+    let gone: HashSet<ColumnId> = lineages.flat_map(|c| c.since.into_iter().chain([c.id])).collect();
+    table.stored_columns().filter(|c| batch.column(c.id).is_none() && !gone.contains(&c.id)).collect()
+}
+
+/// Makes these columns, and what they, the table's constraints and some `other` expressions read, also by way of defaults.
+fn completer_of(
+    env: &Arc<QueryEnv>,
+    table: &Arc<TableSchema>,
+    batch: &Batch,
+    columns: &[&ColumnDef],
+    (other, storable): (&[String], Option<Storable>),
+) -> Result<BatchCompleter> {
+    let checks = table.constraints.iter().filter(|c| !c.assume).map(|c| &*c.expression);
+    let defaults = columns.iter().filter(|c| !table.is_former(c.id)).filter_map(|c| c.default.as_deref());
+    let read = inputs(table, checks.chain(defaults).chain(other.iter().map(String::as_str)).collect());
+    BatchCompleter::new(env, table, batch, |id| columns.iter().chain(&read).any(|c| c.id == *id), storable)
+}
+
+/// Takes the rows out of a batch for which a constraint, a TTL, or a column that they cannot be stored without, cannot be computed. An
+/// error names no row, so they are found by halves. What fails without any rows, or at a limit, is not their fault, and takes none.
 fn take_failing(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, batch: &mut Batch) -> Result<Option<Violation>> {
-    let storable = Storable::of(env, table).ok();
-    let read = read_by_checks(table, &terms_of_ttl(table)?.iter().map(format_expr).collect::<Vec<_>>());
-    let Ok(checks) = BatchCompleter::new(env, table, batch, |id| read.contains(id), storable) else { return Ok(None) };
+    let needed = lacking_but(table, batch, &dispensable(table, batch));
+    let terms: Vec<String> = terms_of_ttl(table)?.iter().map(format_expr).collect();
+    let Ok(checks) = completer_of(env, table, batch, &needed, (&terms, Storable::of(env, table).ok())) else {
+        return Ok(None);
+    };
     let all = checks.read_of(batch)?;
     let compute = |rows: &Range<usize>| {
         let arrays = all.iter().map(|a| Some(a.as_ref()?.slice(rows.start, rows.len()))).collect();
@@ -252,6 +267,28 @@ impl Completion {
             arrival::stamp(table, &mut added, arrival::numbers(env.shared.clock.now(), batch.rows))?;
         }
         Ok(Completion { added: stored(table, batch.rows, &added)?, kept, violations })
+    }
+
+    /// For a batch that cannot have all columns, since a sender does not repeat what is refused: without those that fail, whose
+    /// readers get the error. Where the others do not fit each other or into `room` bytes, without all that it can spare.
+    fn in_part(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, batch: &Batch, room: u64) -> Result<Completion> {
+        let without = |left_out: &[&ColumnDef]| {
+            let kept = lacking_but(table, batch, left_out);
+            let mut made = Completion::of(env, &completer_of(env, table, batch, &kept, (&[], None))?, batch)?;
+            made.added.columns.retain(|column| kept.iter().any(|c| c.id == column.id));
+            Ok(made)
+        };
+        let alone = |column: &ColumnDef| {
+            let completer = completer_of(env, table, batch, &[column], (&[], None))?;
+            completer.complete(env, batch.rows, completer.read_of(batch)?, |_, _| {})
+        };
+        let all = dispensable(table, batch);
+        // An array without a default is as long as the others of its Nested, which may be left out.
+        let failing: Vec<_> = all.iter().copied().filter(|c| c.default.is_none() || alone(c).is_err()).collect();
+        match without(&failing) {
+            Ok(most) if most.added.memory_bytes() <= room => Ok(most),
+            _ => without(&all),
+        }
     }
 
     fn apply(self, batch: &mut Batch) -> Result<Vec<Violation>> {

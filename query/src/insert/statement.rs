@@ -127,6 +127,7 @@ fn table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Destination> {
     if name.database.as_ref().is_some_and(|d| d.value.eq_ignore_ascii_case("system")) {
         return Err(Error::new(Code::TableIsReadOnly, "Tables of database system cannot be inserted into"));
     }
+    crate::bind::table::is_not_external(env, name)?;
     let database = name.database.as_ref().map(|d| d.value.as_str());
     let temporary = if database.is_none() { env.session.temporary(&name.name.value) } else { None };
     let of_session = temporary.is_some();

@@ -37,7 +37,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                     self.out.push(server::END_OF_STREAM);
                     self.flush().await?;
                 }
-                Err(e) => self.fail(&e).await?,
+                Err(e) => self.fail(&counters.told(e)).await?,
             }
             return Ok(After::Go);
         }
