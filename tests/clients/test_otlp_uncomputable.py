@@ -87,6 +87,23 @@ def test_a_row_is_refused_where_it_cannot_be_older_than_the_column_that_fails(ow
     assert server.query("SELECT n, second = toDateTime(Timestamp) FROM otel_logs ORDER BY n") == "1\t1\n2\t1\n"
 
 
+def test_a_row_is_refused_where_the_others_would_lose_a_value_when_its_source_expires(own, service):
+    server = own().start()
+    server.query("ALTER TABLE otel_logs ADD COLUMN n UInt16 DEFAULT toUInt16(if(Body = '', '0', Body))")
+    server.query("ALTER TABLE otel_logs MODIFY COLUMN Body String TTL toDateTime(Timestamp) - INTERVAL 1 SECOND")
+    assert send_bodies(server, service, "404", "x").rejected_log_records == 1
+    assert server.query("SELECT Body, n FROM otel_logs") == "\t404\n"
+
+
+def test_a_copied_table_has_its_own_columns_in_rows_for_which_a_default_fails(own, service):
+    server = own().start()
+    for sql in ("ALTER TABLE otel_logs ADD COLUMN day Date32", "CREATE TABLE other AS otel_logs", "EXCHANGE TABLES other AND otel_logs",
+                "ALTER TABLE otel_logs ADD COLUMN n UInt16 DEFAULT toUInt16(Body)"):
+        server.query(sql)
+    assert send_bodies(server, service, "1").rejected_log_records == 0 == send_bodies(server, service, "2", "x").rejected_log_records
+    assert server.query("SELECT count(), uniqExact(day) FROM otel_logs") == "3\t1\n"
+
+
 def test_a_view_with_too_many_partitions_is_no_overload(own, service):
     server = own().start()
     server.query("CREATE MATERIALIZED VIEW v ENGINE = MergeTree PARTITION BY Body ORDER BY tuple() AS SELECT Body FROM otel_logs")

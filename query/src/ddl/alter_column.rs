@@ -292,6 +292,7 @@ impl<'a> Columns<'a> {
             "CLEAR of a column that the TTL reads",
         )?;
         refuse(super::readers::is_materialized_from(t, &old), "CLEAR of a column that a MATERIALIZED one reads")?;
+        super::ttl::forget(t, &old)?;
         self.replace(t, i, ColumnDef { since: None, blank: false, former: None, ..old })
     }
 
@@ -494,6 +495,7 @@ fn unstore(t: &mut TableSchema, i: usize, old: &ColumnDef, next: ColumnDef) -> R
         return Err(Error::new(Code::BadArguments, "Cannot specify codec for column type ALIAS"));
     }
     super::fold::keeps(t, "DROP", &old.name)?;
+    super::ttl::forget(t, old)?;
     let id = ColumnId(t.next_column());
     t.given_ids = id.0 + 1;
     *at(t, i)? = ColumnDef { id, since: None, blank: false, former: None, kept: None, role: None, ..next };

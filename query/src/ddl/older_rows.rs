@@ -47,7 +47,7 @@ pub(super) fn is_computed(table: &TableSchema, column: &ColumnDef) -> bool {
 
 /// Whether such rows compute it of a column that has a TTL: unless they store it, it goes with that one's values. In ClickHouse the
 /// merge that takes these stores it.
-pub(super) fn would_expire(table: &TableSchema, column: &ColumnDef) -> bool {
+pub(crate) fn would_expire(table: &TableSchema, column: &ColumnDef) -> bool {
     let Some(text) = column.default.as_deref().filter(|_| !column.hidden && column.is_stored()) else { return false };
     table.is_young(column) && inputs(table, vec![text]).iter().any(|input| input.ttl.is_some() && input.id != column.id)
 }

@@ -51,8 +51,18 @@ pub(crate) fn reads_column(columns: &[ColumnDef], text: &str, column: &ColumnDef
 }
 
 /// The columns that some expressions read, also by way of the defaults of these.
-pub(crate) fn inputs<'t>(t: &'t TableSchema, mut texts: Vec<&'t str>) -> Vec<&'t ColumnDef> {
-    let (mut read, mut unread): (_, Vec<&ColumnDef>) = (Vec::new(), t.columns.iter().collect());
+pub(crate) fn inputs<'t>(t: &'t TableSchema, texts: Vec<&'t str>) -> Vec<&'t ColumnDef> {
+    inputs_beside(t, texts, |_| false)
+}
+
+/// The same but for columns whose values are given, and what only their defaults read.
+pub(crate) fn inputs_beside<'t>(
+    t: &'t TableSchema,
+    mut texts: Vec<&'t str>,
+    is_given: impl Fn(&ColumnDef) -> bool,
+) -> Vec<&'t ColumnDef> {
+    let (mut read, mut unread): (_, Vec<&ColumnDef>) =
+        (Vec::new(), t.columns.iter().filter(|c| !is_given(c)).collect());
     while let Some(at) = unread.iter().position(|c| texts.iter().any(|text| reads_column(&t.columns, text, c))) {
         let column = unread.swap_remove(at);
         texts.extend(column.default.as_deref());

@@ -483,7 +483,7 @@ pub(super) fn reads(text: &str, column: &str) -> bool {
     names(text).iter().any(|name| is_within(name, column))
 }
 
-/// Sees to it that earlier TTLs which read a column that is dropped mean no later one of its name.
+/// Sees to it that earlier TTLs which read a column whose values go mean no later one of its name.
 pub(super) fn forget(t: &mut TableSchema, column: &ColumnDef) -> Result<()> {
     let (gone, others) = (format!("dropped column {}", column.id.0), namesakes(&t.columns, column));
     t.earlier_ttls.iter_mut().try_for_each(|earlier| rename(&mut earlier.text, &column.name, &gone, &others))

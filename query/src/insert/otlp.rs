@@ -8,7 +8,7 @@ use super::complete::BatchCompleter;
 use super::storable::Storable;
 use super::views::{Followers, are_followed, weigh, with_rows_of_views};
 use super::write::stored;
-use crate::ddl::{inputs, key_reads, terms_of_ttl, ttl_may_fail};
+use crate::ddl::{inputs_beside, key_reads, terms_of_ttl, ttl_may_fail, would_expire};
 use crate::engine::Engine;
 use crate::engine::execute::server_env;
 use crate::exec::{Ending, QueryEnv};
@@ -158,10 +158,10 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
 }
 
 /// The columns that rows may be stored without: they are read as those from before the column are, with its default. Not the time by
-/// which parts are dropped, for that goes by what is stored.
+/// which parts are dropped, for that goes by what is stored, nor one that would lose its value when another expires.
 fn dispensable<'t>(table: &'t TableSchema, batch: &Batch) -> Vec<&'t ColumnDef> {
     let is_time = |c: &ColumnDef| table.ttl.as_ref().is_some_and(|ttl| ttl.column == c.id);
-    let is_read_so = |c: &ColumnDef| table.is_young(c) || c.default.is_none() && c.former.is_none();
+    let is_read_so = |c: &ColumnDef| table.is_young(c) && !would_expire(table, c);
     table.declared_stored().filter(|c| batch.column(c.id).is_none() && is_read_so(c) && !is_time(c)).collect()
 }
 
@@ -183,7 +183,8 @@ fn completer_of(
 ) -> Result<BatchCompleter> {
     let checks = table.constraints.iter().filter(|c| !c.assume).map(|c| &*c.expression);
     let defaults = columns.iter().filter(|c| !table.is_former(c.id)).filter_map(|c| c.default.as_deref());
-    let read = inputs(table, checks.chain(defaults).chain(other.iter().map(String::as_str)).collect());
+    let texts = checks.chain(defaults).chain(other.iter().map(String::as_str)).collect();
+    let read = inputs_beside(table, texts, |c| batch.column(c.id).is_some());
     BatchCompleter::new(env, table, batch, |id| columns.iter().chain(&read).any(|c| c.id == *id), storable)
 }
 
@@ -284,7 +285,8 @@ impl Completion {
         };
         let all = dispensable(table, batch);
         // An array without a default is as long as the others of its Nested, which may be left out.
-        let failing: Vec<_> = all.iter().copied().filter(|c| c.default.is_none() || alone(c).is_err()).collect();
+        let follows = |c: &ColumnDef| c.default.is_none() && super::nested_of(c).is_some();
+        let failing: Vec<_> = all.iter().copied().filter(|c| follows(c) || alone(c).is_err()).collect();
         match without(&failing) {
             Ok(most) if most.added.memory_bytes() <= room => Ok(most),
             _ => without(&all),

@@ -313,7 +313,10 @@ pub(super) fn weigh(block: &mut WriteBlock) -> Result<()> {
 fn as_part(env: &Arc<QueryEnv>, section: Section) -> Result<Section> {
     // Beside an ALTER they stay as they are, which changes no answer.
     let table = env.shared.catalog.table_by_id(section.table).filter(|t| t.version == section.schema_version);
-    let Some(table) = table.filter(|t| t.fold.is_some() || is_small(t, section.batch.rows)) else { return Ok(section) };
+    // So do those of OTLP that lack a column which fails for them.
+    let is_sorted =
+        |t: &TableSchema| is_small(t, section.batch.rows) && t.stored_columns().count() == section.batch.columns.len();
+    let Some(table) = table.filter(|t| t.fold.is_some() || is_sorted(t)) else { return Ok(section) };
     let TableRows { mut columns, mut rows, .. } = rows_of(env, &table, &section)?;
     if super::fold::wanted(env, &table, &columns)? {
         (columns, rows) = super::fold::fold(env, &table, columns, rows)?;
@@ -489,7 +492,9 @@ fn section_of(
     let mut last = Arc::clone(target);
     let first = completing.first_mut().unwrap_or(&mut last);
     // One that the table has lost since the view was made, or has only as an ALIAS now.
-    block.columns.retain(|(name, ..)| first.column_named(name).is_some_and(|c| c.default_kind != DefaultKind::Alias));
+    block.columns.retain(|(name, ..)| {
+        first.column_named(name).is_some_and(|c| !c.hidden && c.default_kind != DefaultKind::Alias)
+    });
     // A table that hands rows on need not be among those that complete them.
     if let Some(direct) = view.target().and_then(|to| env.shared.catalog.table(&to.database, &to.name)) {
         block.columns.retain(|(name, ..)| !is_front(&direct) || direct.column_named(name).is_some());

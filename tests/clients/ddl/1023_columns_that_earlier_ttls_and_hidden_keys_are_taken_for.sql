@@ -1,0 +1,16 @@
+-- Rows go by the TTL that they were written under, and not by a new column of the name that it reads.
+CREATE TABLE a (k UInt8, t DateTime, u DateTime) ENGINE = MergeTree ORDER BY k TTL t + INTERVAL 10 YEAR;
+INSERT INTO a VALUES (1, '2090-01-01 00:00:00', '2020-01-01 00:00:00');
+ALTER TABLE a MODIFY TTL u + INTERVAL 1 DAY SETTINGS materialize_ttl_after_modify = 0;
+ALTER TABLE a MODIFY COLUMN t DateTime ALIAS toDateTime(1);
+OPTIMIZE TABLE a FINAL;
+SELECT count() FROM a;
+
+-- A view's column is none of the keys of its table, though it is called as one.
+CREATE TABLE src (t DateTime, v UInt8) ORDER BY t;
+CREATE TABLE dst (t DateTime, v UInt8, `toDate(t)` Date) ORDER BY t;
+CREATE MATERIALIZED VIEW mv TO dst AS SELECT t, v, toDate(t) FROM src;
+DROP TABLE dst SYNC;
+CREATE TABLE dst (t DateTime, v UInt8) PARTITION BY toDate(t) ORDER BY t;
+INSERT INTO src VALUES ('2020-01-01 00:00:00', 1);
+SELECT * FROM dst;
