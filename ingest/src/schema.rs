@@ -375,6 +375,9 @@ impl TableDef {
 
     /// Ids of the columns in a table, or why OTLP cannot fill it. `types`: of [`TableDef::types`].
     fn ids_in(&self, schema: &TableSchema, types: &[Type]) -> std::result::Result<Vec<ColumnId>, String> {
+        if let Some(other) = schema.target() {
+            return Err(format!("only stands for {other}"));
+        }
         let mut ids = Vec::new();
         for (column, ty) in self.all_columns().zip(types) {
             let fits = |c: &ColumnDef| ty.is_stored_as(&c.ty) || ty == c.kept_type();

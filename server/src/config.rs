@@ -122,7 +122,7 @@ const KEYS: &[&str] = &[
 /// 12 % is set aside for flushes. Measured: with half of this, such ingest left nothing for queries.
 const LEAST_MEMORY: u64 = 256 << 20;
 
-/// Least memtable: less than a single row of a table takes, so that every insert becomes parts, as in ClickHouse.
+/// Least memtable: with it all inserts but those of a few narrow rows become parts at once.
 const LEAST_MEMTABLE: u64 = 1 << 10;
 
 /// A listener's address; None: off.

@@ -344,6 +344,14 @@ def test_equal_rows_that_tables_on_their_way_change_are_other_rows(db):
     assert db.rows("SELECT origin, v FROM t ORDER BY v, origin") == [["last", 1], ["middle", 1], ["last", 2], ["last", 258]]
 
 
+def test_a_distributed_table_takes_no_column_that_its_table_has_not(db):
+    db.query("CREATE TABLE t (a UInt8, b UInt8) ENGINE = MergeTree ORDER BY a")
+    db.query("CREATE TABLE d AS t ENGINE = Distributed(any, currentDatabase(), t)")
+    db.query("ALTER TABLE t RENAME COLUMN b TO c")
+    with pytest.raises(QueryError, match="Code: 16.*No such column b"):
+        db.query("INSERT INTO d VALUES (1, 2)")
+
+
 def test_equal_rows_through_tables_with_other_defaults_are_other_rows(db):
     db.query("CREATE TABLE t (origin String DEFAULT 'last', v UInt32) ENGINE = MergeTree ORDER BY v SETTINGS non_replicated_deduplication_window = 9")
     for name, default in (("a", "DEFAULT 'a'"), ("b", "DEFAULT 'b'"), ("none", "")):

@@ -104,6 +104,24 @@ def test_a_copied_table_has_its_own_columns_in_rows_for_which_a_default_fails(ow
     assert server.query("SELECT count(), uniqExact(day) FROM otel_logs") == "3\t1\n"
 
 
+def test_beside_a_view_the_row_alone_is_refused_for_which_a_default_fails(own, service):
+    server = own().start()
+    server.query("ALTER TABLE otel_logs ADD COLUMN n UInt16 DEFAULT toUInt16(Body)")
+    server.query("CREATE MATERIALIZED VIEW v ENGINE = MergeTree ORDER BY Body AS SELECT Body FROM otel_logs")
+    told = send_bodies(server, service, "1", "")
+    assert told.rejected_log_records == 1 and "default of column n" in told.error_message
+    assert server.query("SELECT n FROM otel_logs") == server.query("SELECT Body FROM v") == "1\n"
+
+
+def test_a_later_replica_takes_no_rows(own, service):
+    server = own().start()
+    for name in ("first", "second"):
+        server.query(f"CREATE TABLE {name} AS otel_logs ENGINE = ReplicatedMergeTree('/logs', '{name}')")
+    server.query("EXCHANGE TABLES second AND otel_logs")
+    status, answer, _ = post(server, "/v1/logs", logs(service, time.time_ns()).SerializeToString())
+    assert status == 503 and b"only stands for default.first" in answer, answer
+
+
 def test_a_view_with_too_many_partitions_is_no_overload(own, service):
     server = own().start()
     server.query("CREATE MATERIALIZED VIEW v ENGINE = MergeTree PARTITION BY Body ORDER BY tuple() AS SELECT Body FROM otel_logs")

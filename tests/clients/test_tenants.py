@@ -506,6 +506,3 @@ def test_the_operator_ends_a_mutation_that_holds_a_shared_table(node):
 def test_rename_knows_what_create_knows_of_the_shared_database(node):
     for sql in ("CREATE DATABASE annbase", "CREATE TABLE annbase.t (a UInt8) ORDER BY a", "RENAME TABLE annbase.t TO default.t"):
         ask(node, "ann", sql)
-    ask(node, None, "CREATE TABLE folding (a UInt8) ENGINE = ReplacingMergeTree ORDER BY a")
-    for sql in ("EXCHANGE TABLES folding AND otel_logs", "EXCHANGE TABLES otel_logs AND folding", "RENAME TABLE otel_logs TO former, folding TO otel_logs"):
-        assert refusal(node, None, sql).code == 48

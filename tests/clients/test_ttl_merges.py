@@ -198,6 +198,21 @@ def test_an_earlier_ttl_means_no_later_column_of_the_name(node):
     assert node.query("SELECT count() FROM t") == "900\n"
 
 
+@pytest.mark.parametrize("engine, whole", [("MergeTree", 0), ("MergeTree", 1), ("ReplacingMergeTree", 0)])
+def test_rows_that_an_alter_has_not_reached_come_to_store_what_they_compute_of_an_expiring_column(node, engine, whole):
+    node.query(f"CREATE TABLE t (k UInt32, t DateTime, s String TTL t + 1) ENGINE = {engine} ORDER BY k TTL t + INTERVAL 1 DAY {SOON}, ttl_only_drop_parts = {whole}")
+    node.query("INSERT INTO t SELECT number, '2090-01-01', 'abc' FROM numbers(900)")
+    flushed(node)
+    for change in ("DETACH PARTITION tuple()", "ADD COLUMN u String DEFAULT upper(s)", "ATTACH PARTITION tuple()"):
+        node.query(f"ALTER TABLE t {change}")
+    all_were_looked_at(node)
+    before = rewrites(node, "t")
+    all_were_looked_at(node)
+    assert rewrites(node, "t") == before, "they are written again and again"
+    node.query("ALTER TABLE t MODIFY COLUMN u DEFAULT 'not stored'")
+    assert node.query("SELECT u, s, count() FROM t GROUP BY ALL") == "ABC\tabc\t900\n"
+
+
 def test_folding_takes_no_value_that_is_only_hidden(node):
     node.query("CREATE TABLE t (k UInt32, t DateTime, v UInt64 TTL t + 1) ENGINE = SummingMergeTree ORDER BY k"
                " SETTINGS min_age_to_force_merge_seconds = 1, max_number_of_merges_with_ttl_in_pool = 0")

@@ -36,6 +36,8 @@ pub(crate) enum AsRead {
     All,
     /// Those in which one is computed when it is read, being younger than the row or expired.
     Computed,
+    /// Those that are older than one.
+    Older,
     /// Those in which one has expired, and stores something else or in a former type.
     Stale,
 }
@@ -375,7 +377,9 @@ impl Binder<'_> {
             if let Some(is_older) = is_older.clone().filter(|_| which != AsRead::Stale) {
                 computed = call("or", vec![computed, is_older])?;
             }
-            if let Some(mut expired) = self.has_expired(&schema, def, 0, &mut scope)? {
+            if which != AsRead::Older
+                && let Some(mut expired) = self.has_expired(&schema, def, 0, &mut scope)?
+            {
                 if which == AsRead::Stale {
                     // By their texts: NaN equals nothing, and states have no comparison.
                     let [read, stored] =

@@ -15,6 +15,7 @@ use asked::Question;
 pub(super) use asked::{Asked, Members};
 use kinds::{array_depth, counts_by_number, is_numeric, loses_ticks};
 use olly_types::error::tried;
+use olly_types::ty::{FIRST_DAY, LAST_DAY};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -269,7 +270,9 @@ impl<'a> Binder<'a> {
                     return Ok((low <= n && n <= high).then_some(value));
                 }
                 Type::Date => return Ok(u16::try_from(n).ok().map(|n| Value::UInt(n.into()))),
-                Type::Date32 => return Ok(i32::try_from(n).ok().map(|n| Value::Int(n.into()))),
+                Type::Date32 => {
+                    return Ok(i64::try_from(n).ok().filter(|n| (FIRST_DAY..=LAST_DAY).contains(n)).map(Value::Int));
+                }
                 Type::DateTime(_) if from.is_signed_integer() => return mismatch("Int64"),
                 Type::DateTime(_) | Type::Ipv4 if n > 0xFFFF_FFFF => return Ok(None),
                 _ => {}

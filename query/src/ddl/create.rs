@@ -275,8 +275,9 @@ pub(super) fn definition(
         ..TableSchema::plain(TableId(0), &c.name.name.value, Vec::new())
     };
     if made_by.engine.is_merge_tree() {
-        may_be_called(made_by.engine, database, &schema.name)?;
+        let shared = is_shared_table(database, &schema.name);
         let folds = made_by.engine.folding().is_some();
+        refuse(folds && shared, &format!("engine {} of a table that OTLP fills", made_by.engine.name()))?;
         refuse(folds && c.temporary, &format!("engine {} of a temporary table", made_by.engine.name()))?;
         columns::check_reserved(&columns)?;
         super::statistics::check(&columns)?;
@@ -471,14 +472,6 @@ pub(super) fn is_prefix(primary: &ast::Expr, order: &ast::Expr) -> Result<()> {
         }
     }
     Ok(())
-}
-
-/// 48 for a table that folds rows under the name of one that OTLP fills: the rows of all tenants are in that.
-pub(super) fn may_be_called(engine: Engine, database: &str, name: &str) -> Result<()> {
-    refuse(
-        engine.folding().is_some() && is_shared_table(database, name),
-        &format!("engine {} of a table that OTLP fills", engine.name()),
-    )
 }
 
 pub(super) fn constraint(env: &QueryEnv, c: &ast::ConstraintDef) -> ConstraintDef {

@@ -76,7 +76,7 @@ pub(super) fn drop_objects(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Resul
 /// Fails where a table of a database may not go, and gives replicas elsewhere their rows.
 fn before_emptying(env: &Arc<QueryEnv>, database: &str) -> Result<()> {
     let tables = env.shared.catalog.tables(database);
-    tables.iter().try_for_each(|t| droppable(env, t))?;
+    tables.iter().chain(&env.shared.catalog.detached(database)).try_for_each(|t| droppable(env, t))?;
     dependents::none_of(env, &tables)?;
     replica::leave_database(env, database)
 }

@@ -6,7 +6,7 @@ use super::alter_column::to_clear;
 use super::changes::Changes;
 use super::keys::is_drawn_anew;
 use super::mutate::{Meant, all_meant, changeable, rewrite_settled, settled, snapshot_of_step};
-use super::older_rows::is_young_time;
+use super::older_rows::{exposed, is_young_time};
 use super::optimize::{fold, stays};
 use super::readers::is_among;
 use super::ttl::{self, Occasion};
@@ -32,6 +32,9 @@ pub(super) enum Step {
     Group(usize),
     /// Columns store what they are read as.
     Values,
+    /// Rows that are older than a column store it, where they compute it of one that expires. Their ALTER does that, unless it is
+    /// killed or they come behind it.
+    Older,
 }
 
 /// The TTLs of a table at work.
@@ -158,6 +161,9 @@ impl Expiry<'_> {
                 let groupings = ttl::groupings(self.env, now, self.occasion_for(now))?;
                 groupings.get(nth).map(|by| b.to_be_grouped(now, &meant.values, by))
             }
+            Step::Older => Some(exposed(now))
+                .filter(|ids| !ids.is_empty())
+                .map(|ids| b.as_read(now, &meant.values, &ids, AsRead::Older)),
             Step::Values => {
                 let which = if self.occasion == Occasion::Merge { AsRead::Stale } else { AsRead::Computed };
                 Some(self.columns(now))
@@ -196,7 +202,7 @@ impl Expiry<'_> {
         let hidden = match (step, self.occasion) {
             (Step::Values, Occasion::Merge) => Hidden::TrulyExpired,
             (Step::Values, _) => Hidden::Expired,
-            (Step::Group(_), _) => Hidden::InDefaults,
+            (Step::Group(_) | Step::Older, _) => Hidden::InDefaults,
             (Step::Delete(_), _) => Hidden::None,
         };
         TtlView { hidden, arrived_by: self.arrived_by, is_strict: true }

@@ -190,6 +190,10 @@ impl<'a> Step<'a> {
             }
             ClearColumn { if_exists, column, partition } => {
                 let found = to_clear(table, *if_exists, &column.value)?;
+                let is_read =
+                    |c: &ColumnDef| table.earlier_ttls.iter().any(|earlier| ttl::reads(&earlier.text, &c.name));
+                let what = "CLEAR by rows of a column that an earlier TTL reads, before MATERIALIZE TTL,";
+                refuse(found.iter().any(|(_, column)| is_read(column)), what)?;
                 let ids: Vec<ColumnId> = found.iter().map(|(_, column)| column.id).collect();
                 (partition, if ids.is_empty() { Action::Nothing } else { Action::Clear(ids) })
             }

@@ -52,6 +52,14 @@ pub(crate) fn would_expire(table: &TableSchema, column: &ColumnDef) -> bool {
     table.is_young(column) && inputs(table, vec![text]).iter().any(|input| input.ttl.is_some() && input.id != column.id)
 }
 
+/// All such columns of a table.
+pub(super) fn exposed(table: &TableSchema) -> Vec<ColumnId> {
+    if table.columns.iter().all(|c| c.ttl.is_none()) {
+        return Vec::new();
+    }
+    table.columns.iter().filter(|c| would_expire(table, c)).map(|c| c.id).collect()
+}
+
 /// The column in each type without NULL that it got for one with it, and the default that NULL became.
 pub(super) fn in_place_of_null<'t>(
     table: &'t TableSchema,

@@ -6,7 +6,7 @@ use crate::insert::nested_of;
 use crate::sql::rewrite::{columns_read, drop_aliases, expand_aliases, inline_aliases, is_within};
 use crate::sql::{ast, expression_of};
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
-use olly_types::{ColumnId, Result};
+use olly_types::{Code, ColumnId, Error, Result, Type};
 use std::sync::Arc;
 
 /// Spares parsing, which is asked for every pair of columns: a name is written as it is but for escapes and quotes around its parts.
@@ -25,6 +25,19 @@ pub(super) fn namesakes(columns: &[ColumnDef], column: &ColumnDef) -> Vec<Arc<st
     let is_part = |name: &str| subcolumns(&column.name, &column.ty).iter().any(|(own, _)| own == name);
     let others = columns.iter().filter(|c| !c.hidden && c.name != column.name && is_within(&c.name, &column.name));
     others.filter(|c| !is_part(&c.name)).map(|c| Arc::clone(&c.name)).collect()
+}
+
+/// 36 for a new column of a MergeTree table that is called as a part of a tuple or a map: keys and TTLs would come to read it.
+pub(super) fn hides_no_part(t: &TableSchema, name: &str) -> Result<()> {
+    let has_it = |c: &&ColumnDef| {
+        matches!(c.ty, Type::Tuple(_) | Type::Map(..)) && subcolumns(&c.name, &c.ty).iter().any(|(own, _)| own == name)
+    };
+    match t.declared_stored().find(has_it).filter(|_| t.engine.is_merge_tree()) {
+        Some(whole) => {
+            Err(Error::new(Code::BadArguments, format!("`{name}` is a part of column `{}` already", whole.name)))
+        }
+        None => Ok(()),
+    }
 }
 
 /// Whether one of the names that an expression reads means the column, or a part of it.

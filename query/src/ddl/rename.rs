@@ -29,12 +29,11 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
             for table in &tables {
                 following.extend(dictionary::moved_to(env, table, &to)?.map(|next| redefinition(table, next)));
             }
-            for table in tables.into_iter().chain(env.shared.catalog.detached(&from)) {
-                super::create::may_be_called(table.engine, &to, &table.name)?;
-                if owners.contains(&table.table_ref()) {
-                    let name = TableRef { database: Arc::clone(&to), name: Arc::clone(&table.name) };
-                    following.extend(replica::following(env, &table.table_ref(), &replica::named(&table, &name)));
-                }
+            for table in
+                tables.into_iter().chain(env.shared.catalog.detached(&from)).filter(|t| owners.contains(&t.table_ref()))
+            {
+                let name = TableRef { database: Arc::clone(&to), name: Arc::clone(&table.name) };
+                following.extend(replica::following(env, &table.table_ref(), &replica::named(&table, &name)));
             }
             propose(env, replica::together(following, CatalogCommand::RenameDatabase { from, to }))?;
         }
@@ -66,11 +65,6 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
         }
         if let Some(table) = present.as_ref().filter(|_| !r.exchange) {
             super::dependents::none_of(env, std::slice::from_ref(table))?;
-        }
-        for (table, name) in [(&present, &to), (&other, &from)] {
-            table
-                .iter()
-                .try_for_each(|table| super::create::may_be_called(table.engine, &name.database, &name.name))?;
         }
         if r.exchange {
             [&from, &to].into_iter().try_for_each(|table| replica::alone(env, table, "EXCHANGE"))?;

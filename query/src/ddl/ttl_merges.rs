@@ -7,6 +7,7 @@
 use super::background::{Key, LOOK, MergeFailures, REST, SECOND, overtaken, watched};
 use super::expire::{Expiry, Step};
 use super::mutate::{Meant, wait};
+use super::older_rows::exposed;
 use super::ttl::{self, Occasion};
 use crate::engine::{Engine, Shared};
 use crate::exec::{QueryEnv, run};
@@ -137,7 +138,8 @@ fn needs_merges(table: &TableSchema) -> bool {
     let time = table.ttl.as_ref().and_then(|ttl| table.column(ttl.column));
     let has_all_times = time.is_some_and(|c| c.since.is_none() && c.ttl.is_none());
     let is_left_to_store = has_all_times && table.earlier_ttls.is_empty() && table.is_on("ttl_only_drop_parts");
-    !ttl::all(table).is_empty() && !is_left_to_store && table.merges_by_itself() && table.expires_by_itself()
+    let has_work = !ttl::all(table).is_empty() && (!is_left_to_store || !exposed(table).is_empty());
+    has_work && table.merges_by_itself() && table.expires_by_itself()
 }
 
 /// The partitions of all such tables.
@@ -171,9 +173,12 @@ fn round(env: &Arc<QueryEnv>, key: &Key, parts: &[PartId]) -> Result<Round> {
     let merge = TtlMerge { env, key, steps: expiry.steps()?, expiry };
     let mut is_for_all = false;
     for &part in parts {
+        // A default that fails for a row keeps nothing from expiring.
+        let stored = merge.store_older(part);
         let done = merge.look_at(part).and_then(|(steps, next)| {
             is_for_all |= steps.iter().any(|step| table.fold.is_some() || matches!(step, Step::Group(_)));
             round.has_merged |= !is_for_all && !steps.is_empty() && merge.merge_part(part, &steps)?;
+            stored?;
             round.next.push((part, next));
             Ok(())
         });
@@ -217,6 +222,14 @@ impl TtlMerge<'_> {
             }
         }
         Ok((needed, times.to_come.map_or(NEVER, |(first, _)| first)))
+    }
+
+    /// [`Step::Older`], long before anything expires. The rows are in a new part then.
+    fn store_older(&self, part: PartId) -> Result<()> {
+        if self.expiry.has_rows(Step::Older, &self.only(vec![part]))? {
+            self.merge_part(part, &[Step::Older])?;
+        }
+        Ok(())
     }
 
     fn times(&self, meant: &Meant) -> Result<Times> {

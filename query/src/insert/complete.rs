@@ -343,7 +343,8 @@ impl Completer {
                         }
                         let context = if def.hidden { &self.keys } else { &env.context };
                         let drawn = if partial { &mut of_omitted } else { &mut of_missing };
-                        default_values(e, inputs(arrays), (first, rows), context, drawn)?
+                        default_values(e, inputs(arrays), (first, rows), context, drawn)
+                            .map_err(|e| of_default(e, def))?
                     }
                 };
                 let value = match (arrays.get(i).and_then(Option::as_ref), masks.get(i).and_then(Option::as_ref)) {
@@ -512,6 +513,14 @@ impl BatchCompleter {
         self.storable.iter().try_for_each(|storable| storable.check_ttl(rows, &arrays))?;
         Ok(self.completer.stored(arrays, is_made))
     }
+}
+
+/// An error as that of a column's default, of which the statement has no word.
+fn of_default(e: Error, column: &ColumnDef) -> Error {
+    if e.is_cut_short() || column.hidden {
+        return e;
+    }
+    Error { message: format!("{} (default of column {})", e.message, column.name), ..e }
 }
 
 fn is_time(ty: &Type) -> bool {

@@ -191,7 +191,10 @@ fn completer_of(
 /// Takes the rows out of a batch for which a constraint, a TTL, or a column that they cannot be stored without, cannot be computed. An
 /// error names no row, so they are found by halves. What fails without any rows, or at a limit, is not their fault, and takes none.
 fn take_failing(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, batch: &mut Batch) -> Result<Option<Violation>> {
-    let needed = lacking_but(table, batch, &dispensable(table, batch));
+    // Views get all columns, whichever they read.
+    let views = env.shared.catalog.views_of(&table.database, &table.name);
+    let is_followed = views.iter().any(|view| view.view.as_ref().is_some_and(|own| own.query != TRACE_TIMES));
+    let needed = lacking_but(table, batch, &if is_followed { Vec::new() } else { dispensable(table, batch) });
     let terms: Vec<String> = terms_of_ttl(table)?.iter().map(format_expr).collect();
     let Ok(checks) = completer_of(env, table, batch, &needed, (&terms, Storable::of(env, table).ok())) else {
         return Ok(None);

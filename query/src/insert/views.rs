@@ -344,7 +344,7 @@ pub(super) struct Way {
 }
 
 /// # Errors
-/// 16 where a table `AS remote(…)` has a column that its table has lost. Distributed and Buffer tables leave such a one out.
+/// 16 where a Distributed table or one `AS remote(…)` has a column that its table has not. A Buffer table leaves such a one out.
 pub(super) fn way_to_rows(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Way> {
     let mut passed: Vec<Arc<TableSchema>> = Vec::new();
     let target = follow(env, table, &mut |t| passed.extend(is_front(t).then(|| Arc::clone(t))))?;
@@ -359,7 +359,7 @@ pub(super) fn way_to_rows(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Wa
             }
             fronts.push(Arc::clone(front));
         }
-        if front.engine == Storage::Proxy
+        if front.engine != Storage::Buffer
             && let Some(lost) = front.stored_columns().find(|c| c.insertable() && next.column_named(&c.name).is_none())
         {
             let text = format!("No such column {} in table {}", lost.name, next.table_ref());

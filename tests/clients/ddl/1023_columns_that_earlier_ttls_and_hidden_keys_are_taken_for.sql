@@ -14,3 +14,11 @@ DROP TABLE dst SYNC;
 CREATE TABLE dst (t DateTime, v UInt8) PARTITION BY toDate(t) ORDER BY t;
 INSERT INTO src VALUES ('2020-01-01 00:00:00', 1);
 SELECT * FROM dst;
+
+CREATE TABLE b (k UInt8, t DateTime, u DateTime, v String TTL t + INTERVAL 10 YEAR, p Tuple(d DateTime), `p.e` DateTime) PARTITION BY k ORDER BY k TTL u + INTERVAL 10 YEAR;
+ALTER TABLE b MODIFY COLUMN t DateTime ALIAS u;
+ALTER TABLE b ADD COLUMN `p.d` DateTime;
+ALTER TABLE b RENAME COLUMN `p.e` TO `p.d`;
+ALTER TABLE b MODIFY TTL p.d + INTERVAL 1 DAY SETTINGS materialize_ttl_after_modify = 0;
+-- ours: an earlier TTL reads
+ALTER TABLE b CLEAR COLUMN u IN PARTITION 1;
