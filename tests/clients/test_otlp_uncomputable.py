@@ -113,6 +113,14 @@ def test_beside_a_view_the_row_alone_is_refused_for_which_a_default_fails(own, s
     assert server.query("SELECT n FROM otel_logs") == server.query("SELECT Body FROM v") == "1\n"
 
 
+def test_a_sender_keeps_its_rows_while_a_distributed_table_has_a_column_more_than_its_table(own, service):
+    server = own().start()
+    for sql in ("CREATE TABLE l (Body String) ENGINE = MergeTree ORDER BY Body", "CREATE TABLE d (Body String, more UInt8) ENGINE = Distributed(any, default, l)",
+                "CREATE MATERIALIZED VIEW v TO d AS SELECT Body FROM otel_logs"):
+        server.query(sql)
+    assert post(server, "/v1/logs", logs(service, time.time_ns()).SerializeToString())[0] == 503
+
+
 def test_a_later_replica_takes_no_rows(own, service):
     server = own().start()
     for name in ("first", "second"):

@@ -213,6 +213,19 @@ def test_rows_that_an_alter_has_not_reached_come_to_store_what_they_compute_of_a
     assert node.query("SELECT u, s, count() FROM t GROUP BY ALL") == "ABC\tabc\t900\n"
 
 
+def test_older_rows_store_nothing_of_a_value_that_is_only_hidden_nor_of_a_default_that_fails(node):
+    node.query(f"CREATE TABLE t (k UInt32, t DateTime64(0), s String TTL toDateTime(t) + INTERVAL 100 YEAR) ENGINE = MergeTree ORDER BY k {SOON}")
+    node.query(f"CREATE TABLE f (k UInt32, t DateTime, s String TTL t + 1) ENGINE = MergeTree ORDER BY k {SOON}")
+    for table, day, column in (("t", "2026-01-01", "u String DEFAULT upper(s)"), ("f", "2090-01-01", "n UInt16 DEFAULT toUInt16(s)")):
+        node.query(f"INSERT INTO {table} SELECT number, '{day}', 'abc' FROM numbers(900)")
+        for change in ("DETACH PARTITION tuple()", f"ADD COLUMN {column}", "ATTACH PARTITION tuple()"):
+            node.query(f"ALTER TABLE {table} {change}")
+    all_were_looked_at(node)
+    node.query("ALTER TABLE t MODIFY COLUMN s REMOVE TTL")
+    assert node.query("SELECT DISTINCT s, u FROM t") == "abc\tABC\n"
+    assert failures(node) == 0 and any("cannot store a column" in line for line in node.log)
+
+
 def test_folding_takes_no_value_that_is_only_hidden(node):
     node.query("CREATE TABLE t (k UInt32, t DateTime, v UInt64 TTL t + 1) ENGINE = SummingMergeTree ORDER BY k"
                " SETTINGS min_age_to_force_merge_seconds = 1, max_number_of_merges_with_ttl_in_pool = 0")

@@ -5,7 +5,7 @@ mod retype;
 use super::codecs::{codec_of, still_apply};
 use super::columns::{added, declarable, default_of, kept_text, or_null, refuse, says_null_once, suspicious, text_of};
 use super::create::since_mark;
-use super::readers::{hides_no_part, in_key, namesakes, readers, reads, reads_column};
+use super::readers::{hides_no_part, in_key, is_in_no_column_ttl, namesakes, readers, reads, reads_column};
 use super::table_settings::{self, note_written, of_column};
 use crate::agg::combinator::state::checked;
 use crate::exec::QueryEnv;
@@ -205,7 +205,6 @@ impl<'a> Columns<'a> {
         let mut next = t.next_column();
         let mut made = added(self.env, &column.without_auto_increment(), &mut next, false)?;
         made.iter().try_for_each(|c| declarable(&c.ty))?;
-        made.iter().filter(|c| c.is_stored()).try_for_each(|c| hides_no_part(t, &c.name))?;
         t.given_ids = next;
         if t.engine.is_merge_tree() || adds_blank(t) {
             for c in made.iter_mut().filter(|c| c.is_stored()) {
@@ -274,8 +273,12 @@ impl<'a> Columns<'a> {
         Ok(())
     }
 
-    /// Refuses a statement that has dropped a column, and left what read it. Its commands may come in any order.
+    /// Refuses a statement that has dropped a column, and left what read it, or after which a name means another. Its commands may come in any order.
     pub fn breaks_nothing(&self, t: &TableSchema) -> Result<()> {
+        let is_new = |c: &&ColumnDef| self.added.iter().chain(&self.renamed).any(|name| **name == *c.name);
+        t.declared_stored().filter(is_new).try_for_each(|c| hides_no_part(t, &c.name))?;
+        let was_stored = |c: &&ColumnDef| self.table.column_named(&c.name).is_some_and(ColumnDef::is_stored);
+        t.declared().filter(|c| !c.is_stored()).filter(was_stored).try_for_each(|c| is_in_no_column_ttl(t, c))?;
         for (column, before) in self.dropped.iter().filter(|(_, before)| !before.is_empty()) {
             if let Some(what) = readers(t, column).iter().find(|what| before.contains(what)) {
                 let text = format!("Cannot apply ALTER because it breaks {what}: Missing columns: '{}'", column.name);
@@ -425,9 +428,6 @@ impl<'a> Columns<'a> {
             return Err(Error::new(Code::BadArguments, "Cannot rename column from one nested name to another"));
         }
         let column = at(t, i)?.clone();
-        if column.is_stored() {
-            hides_no_part(t, to)?;
-        }
         if in_key(t, &column) {
             return Err(forbidden("RENAME", from));
         }
@@ -497,12 +497,6 @@ fn unstore(t: &mut TableSchema, i: usize, old: &ColumnDef, next: ColumnDef) -> R
     }
     if next.codec.is_some() {
         return Err(Error::new(Code::BadArguments, "Cannot specify codec for column type ALIAS"));
-    }
-    if let Some(other) =
-        t.columns.iter().find(|c| c.ttl.as_deref().is_some_and(|ttl| reads_column(&t.columns, ttl, old)))
-    {
-        let text = format!("Missing columns: '{}' while processing the TTL of column `{}`", old.name, other.name);
-        return Err(Error::new(Code::UnknownIdentifier, text));
     }
     super::fold::keeps(t, "DROP", &old.name)?;
     super::ttl::forget(t, old)?;

@@ -29,12 +29,28 @@ pub(super) fn namesakes(columns: &[ColumnDef], column: &ColumnDef) -> Vec<Arc<st
 
 /// 36 for a new column of a MergeTree table that is called as a part of a tuple or a map: keys and TTLs would come to read it.
 pub(super) fn hides_no_part(t: &TableSchema, name: &str) -> Result<()> {
+    // In ClickHouse these have other files than a column of their name.
+    if name.contains(".size") || name.ends_with(".null") {
+        return Ok(());
+    }
     let has_it = |c: &&ColumnDef| {
         matches!(c.ty, Type::Tuple(_) | Type::Map(..)) && subcolumns(&c.name, &c.ty).iter().any(|(own, _)| own == name)
     };
     match t.declared_stored().find(has_it).filter(|_| t.engine.is_merge_tree()) {
         Some(whole) => {
             Err(Error::new(Code::BadArguments, format!("`{name}` is a part of column `{}` already", whole.name)))
+        }
+        None => Ok(()),
+    }
+}
+
+/// 47 where the TTL of a column reads one that is stored no more.
+pub(super) fn is_in_no_column_ttl(t: &TableSchema, column: &ColumnDef) -> Result<()> {
+    match t.columns.iter().find(|c| c.ttl.as_deref().is_some_and(|ttl| reads_column(&t.columns, ttl, column))) {
+        Some(other) => {
+            let text =
+                format!("Missing columns: '{}' while processing the TTL of column `{}`", column.name, other.name);
+            Err(Error::new(Code::UnknownIdentifier, text))
         }
         None => Ok(()),
     }

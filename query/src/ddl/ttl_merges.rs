@@ -173,7 +173,6 @@ fn round(env: &Arc<QueryEnv>, key: &Key, parts: &[PartId]) -> Result<Round> {
     let merge = TtlMerge { env, key, steps: expiry.steps()?, expiry };
     let mut is_for_all = false;
     for &part in parts {
-        // A default that fails for a row keeps nothing from expiring.
         let stored = merge.store_older(part);
         let done = merge.look_at(part).and_then(|(steps, next)| {
             is_for_all |= steps.iter().any(|step| table.fold.is_some() || matches!(step, Step::Group(_)));
@@ -224,12 +223,18 @@ impl TtlMerge<'_> {
         Ok((needed, times.to_come.map_or(NEVER, |(first, _)| first)))
     }
 
-    /// [`Step::Older`], long before anything expires. The rows are in a new part then.
+    /// [`Step::Older`], long before anything expires. The rows are in a new part then. A default that fails for one of them is told
+    /// once, since it would again.
     fn store_older(&self, part: PartId) -> Result<()> {
-        if self.expiry.has_rows(Step::Older, &self.only(vec![part]))? {
-            self.merge_part(part, &[Step::Older])?;
+        let has_rows = self.expiry.has_rows(Step::Older, &self.only(vec![part]));
+        match has_rows.and_then(|any| Ok(any && self.merge_part(part, &[Step::Older])?)) {
+            Err(error) if !error.is_cut_short() => {
+                let (table, partition) = (self.expiry.table.table_ref(), &self.key.partition);
+                tracing::warn!(%table, partition, %error, "older rows cannot store a column, and lose it when its source expires");
+                Ok(())
+            }
+            stored => stored.map(drop),
         }
-        Ok(())
     }
 
     fn times(&self, meant: &Meant) -> Result<Times> {

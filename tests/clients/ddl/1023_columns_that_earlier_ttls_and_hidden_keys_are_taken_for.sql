@@ -22,3 +22,10 @@ ALTER TABLE b RENAME COLUMN `p.e` TO `p.d`;
 ALTER TABLE b MODIFY TTL p.d + INTERVAL 1 DAY SETTINGS materialize_ttl_after_modify = 0;
 -- ours: an earlier TTL reads
 ALTER TABLE b CLEAR COLUMN u IN PARTITION 1;
+
+-- What counts is the table after all commands.
+CREATE TABLE c (k UInt8, t DateTime, v String TTL t + INTERVAL 10 YEAR, p Tuple(d UInt8), m Map(String, UInt8)) ORDER BY k;
+ALTER TABLE c MODIFY COLUMN t DateTime ALIAS toDateTime(k), DROP COLUMN v;
+ALTER TABLE c ADD COLUMN `p.d` UInt8, DROP COLUMN p;
+ALTER TABLE c ADD COLUMN `m.size0` UInt8;
+DESCRIBE c;
