@@ -381,7 +381,7 @@ impl TableDef {
         let mut ids = Vec::new();
         for (column, ty) in self.all_columns().zip(types) {
             let fits = |c: &ColumnDef| ty.is_stored_as(&c.ty) || ty == c.kept_type();
-            let found = schema.column_named(column.name).filter(|c| fits(c) && c.is_stored());
+            let found = schema.column_or_key_named(column.name).filter(|c| fits(c) && c.is_stored());
             ids.push(found.ok_or_else(|| format!("has no stored column {} of type {ty}", column.name))?.id);
         }
         // Rows without a key's value would lie in a partition that is not theirs.
@@ -407,7 +407,7 @@ pub fn check_alter(table: &TableSchema, next: &TableSchema) -> Result<()> {
         let text = format!("OTLP fills {DATABASE}.{}, and cannot fill a table that {why}. {mend}", def.name);
         return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
     }
-    let is_computed = |t: &TableSchema, name| t.column_named(name).is_some_and(|c| !c.hidden && !c.insertable());
+    let is_computed = |t: &TableSchema, name| t.column_named(name).is_some_and(|c| !c.insertable());
     let mut names = def.all_columns().map(|c| c.name);
     if let Some(name) = names.find(|name| is_computed(next, name) && !is_computed(table, name)) {
         let text = format!(

@@ -1,6 +1,7 @@
 """Data definition and errors: scripts of statements against chDB (`ddl/*.sql`, `errors/*.sql`), and random lives of tables (OLLY_LIVES=1000 for more).
 
 `python tests/clients/test_ddl.py [FILE…]` runs the scripts without a server, over a store in memory (see compare.py)."""
+import dataclasses
 import importlib.metadata
 import json
 import os
@@ -23,6 +24,7 @@ from lib.stored import held
 from lib.wait import until
 
 LIVES = int(os.environ.get("OLLY_LIVES", 60))
+EACH_NTH_FROM_PARTS = int(os.environ.get("OLLY_EACH_NTH_FROM_PARTS", 8))
 
 
 def compared(run, mine, theirs):
@@ -69,6 +71,28 @@ def ask(server, request):
 def test_scripts_answer_as_clickhouse(path, ask, kept, tmp_path):
     run = list(statements.parse(path))
     told = compared_with_kept(run, [ask(s.sql) for s in run], kept, tmp_path)
+    assert not told, "\n".join(told)
+
+
+def reads_rows_alone(path):
+    """Of a script that fills a MergeTree table, and cannot tell where its rows are, or that there was a mutation."""
+    text = path.read_text(encoding="utf-8")
+    return "MergeTree" in text and "INSERT" in text and not re.search(r"system\.(mutations|parts|part_log|detached_parts)|\b_part\b| PART '|STOP MERGES|max_rows_to_read|secondary_index_mode", text)
+
+
+@pytest.mark.parametrize("path", [p for p in statements.FILES if reads_rows_alone(p)][::EACH_NTH_FROM_PARTS], ids=lambda p: p.stem)
+def test_scripts_answer_alike_from_parts(path, ask, server, kept, tmp_path):
+    """The few rows of a script stay in memory, even after OPTIMIZE. Here a mutation that changes nothing flushes them after each INSERT."""
+    def flushing(sql):
+        answer = ask(sql)
+        if sql.startswith("INSERT"):
+            for name in server.query(f"SELECT name FROM system.tables WHERE database = '{DATABASE}' AND engine LIKE '%MergeTree' AND total_rows > 0").splitlines():
+                server.query(f"ALTER TABLE {DATABASE}.`{name}` DELETE WHERE materialize(0)")
+        return answer
+
+    # The rows of several INSERTs may be one sorted part here.
+    run = [dataclasses.replace(s, unordered=s.unordered or "ORDER BY" not in s.sql) for s in statements.parse(path)]
+    told = compared_with_kept(run, [flushing(s.sql) for s in run], kept, tmp_path)
     assert not told, "\n".join(told)
 
 
@@ -161,6 +185,14 @@ def test_alters_of_one_table_at_once(ask, server):
     ask("CREATE TABLE t (k UInt8) ENGINE = Memory")
     at_once(server, [f"ALTER TABLE t ADD COLUMN c{n} UInt8" for n in range(40)])
     assert server.query(f"SELECT count() FROM system.columns WHERE database = '{DATABASE}'") == "41\n"
+
+
+def test_a_detached_table_counts_for_the_limit_of_drop_database(ask):
+    for sql in ("CREATE TABLE t ENGINE = MergeTree ORDER BY k AS SELECT number AS k FROM numbers(1000)", "DETACH TABLE t"):
+        ask(sql)
+    assert statements.code_of(ask(f"DROP DATABASE {DATABASE} SETTINGS max_table_size_to_drop = 1")[1] or "") == 359
+    ask("ATTACH TABLE t")
+    assert ask("SELECT count() FROM t")[0].endswith("\n1000\n")
 
 
 def test_sharding_keys_that_clickhouse_takes(ask):

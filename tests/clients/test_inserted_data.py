@@ -344,6 +344,15 @@ def test_equal_rows_that_tables_on_their_way_change_are_other_rows(db):
     assert db.rows("SELECT origin, v FROM t ORDER BY v, origin") == [["last", 1], ["middle", 1], ["last", 2], ["last", 258]]
 
 
+def test_rows_that_are_sent_again_through_a_widened_distributed_table_are_stored(db):
+    db.query("CREATE TABLE t (v UInt32) ENGINE = MergeTree ORDER BY v SETTINGS non_replicated_deduplication_window = 9")
+    db.query("CREATE TABLE d (v UInt8) ENGINE = Distributed(any, currentDatabase(), t)")
+    insert = "INSERT INTO d SELECT toUInt32(70000) ORDER BY ALL"
+    for sql in (insert, insert, "ALTER TABLE d MODIFY COLUMN v UInt16", insert, insert):
+        db.query(sql)
+    assert db.rows("SELECT v FROM t ORDER BY v") == [[70000 % 256], [70000 % 65536]]
+
+
 def test_a_distributed_table_takes_no_column_that_its_table_has_not(db):
     db.query("CREATE TABLE t (a UInt8, b UInt8) ENGINE = MergeTree ORDER BY a")
     db.query("CREATE TABLE d AS t ENGINE = Distributed(any, currentDatabase(), t)")

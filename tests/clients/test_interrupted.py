@@ -130,6 +130,15 @@ def test_a_statement_that_ends_early_tells_what_stays(db):
     assert "stored before" not in error("INSERT INTO kept SELECT 1 PARALLEL WITH INSERT INTO kept SELECT throwIf(number = 0) FROM numbers(1)")
 
 
+def test_so_does_a_native_insert_with_its_rows_in_its_text(server, db):
+    db.query("CREATE TABLE kept (x UInt8) ENGINE = Log")
+    client = Client("127.0.0.1", server.port("clickhouse-native"), database=db.database)
+    with pytest.raises(errors.ServerException, match="stored before") as refused:
+        client.execute("INSERT INTO kept FORMAT TSV\n" + "1\n" * 2_500_000 + "wrong\n")
+    client.disconnect()
+    assert f"({db.one('SELECT count() FROM kept')} rows of this INSERT" in refused.value.message
+
+
 def test_an_insert_outlives_a_view_that_is_dropped_meanwhile(server, db):
     db.query("CREATE TABLE t (x UInt8) ENGINE = MergeTree ORDER BY x")
     db.query("INSERT INTO FUNCTION file('of_view.csv') SELECT 1")

@@ -2,6 +2,7 @@
 import time
 
 import pytest
+from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 
 from lib.server import QueryError
 from test_otlp_http import count, logs, post, send_bodies, send_spans, service  # noqa: F401
@@ -147,6 +148,18 @@ def test_a_record_is_too_large_by_what_would_be_stored(own, service):
     status, answer, _ = post(server, "/v1/logs", request.SerializeToString())
     assert status == 200 and b"1 rejected: the record is larger" in answer, answer
     assert count(server, service) == 1
+
+
+def test_so_is_a_span_with_its_events_and_links(own):
+    server, now = own().start(), time.time_ns()
+    request = ExportTraceServiceRequest()
+    spans = request.resource_spans.add().scope_spans.add().spans
+    large, _ = (spans.add(trace_id=b"t" * 16, span_id=b"s" * 8, name=name, start_time_unix_nano=now) for name in ("large", "small"))
+    for owner in (large, large.events.add(), large.links.add()):
+        owner.attributes.add(key="k").value.bytes_value = bytes(9 << 19)
+    status, answer, _ = post(server, "/v1/traces", request.SerializeToString())
+    assert status == 200 and b"1 rejected: the record is larger" in answer, answer
+    assert server.query("SELECT SpanName FROM otel_traces") == "small\n"
 
 
 def test_an_array_that_no_ttl_reads_need_not_fit_its_nested(own, service):

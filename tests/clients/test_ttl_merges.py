@@ -189,10 +189,11 @@ def test_whole_parts_go_that_the_store_cannot_judge(node):
         comes_to(node, f"SELECT count() FROM {name}", "0\n")
 
 
-def test_an_earlier_ttl_means_no_later_column_of_the_name(node):
+@pytest.mark.parametrize("anew", [("DROP COLUMN u", "ADD COLUMN u DateTime"), ("CLEAR COLUMN u",)], ids=["dropped", "cleared"])
+def test_an_earlier_ttl_means_no_later_column_of_the_name(node, anew):
     node.query(f"CREATE TABLE t (t DateTime, u DateTime, k UInt32) ENGINE = MergeTree ORDER BY k TTL u + 1 {SOON}")
     node.query("INSERT INTO t SELECT '2020-01-01', '2090-01-01', number FROM numbers(900)")
-    for change in ("MODIFY TTL t + 1", "DROP COLUMN u", "ADD COLUMN u DateTime"):
+    for change in ("MODIFY TTL t + 1", *anew):
         node.query(f"ALTER TABLE t {change}", materialize_ttl_after_modify=0)
     all_were_looked_at(node)
     assert node.query("SELECT count() FROM t") == "900\n"
@@ -211,6 +212,20 @@ def test_rows_that_an_alter_has_not_reached_come_to_store_what_they_compute_of_a
     assert rewrites(node, "t") == before, "they are written again and again"
     node.query("ALTER TABLE t MODIFY COLUMN u DEFAULT 'not stored'")
     assert node.query("SELECT u, s, count() FROM t GROUP BY ALL") == "ABC\tabc\t900\n"
+
+
+@pytest.mark.parametrize("engine", ["MergeTree", "ReplacingMergeTree"])
+def test_such_rows_store_each_column_that_they_can_before_its_source_is_taken(node, engine):
+    """The sources have expired before any TTL merge has seen the rows."""
+    node.query(f"CREATE TABLE t (k UInt32, t DateTime, a String TTL t + 1, b String TTL t + 2) ENGINE = {engine} ORDER BY k {SOON}")
+    node.query("SYSTEM STOP TTL MERGES t")
+    node.query("INSERT INTO t SELECT number, '2020-01-01', 'aaa', 'bbb' FROM numbers(900)")
+    added = "ADD COLUMN ua String DEFAULT upper(a), ADD COLUMN fails UInt8 DEFAULT throwIf(a != ''), ADD COLUMN ub String DEFAULT upper(b)"
+    for change in ("DETACH PARTITION tuple()", added, "ATTACH PARTITION tuple()"):
+        node.query(f"ALTER TABLE t {change}")
+    node.query("SYSTEM START TTL MERGES t")
+    until(lambda: node.query("SELECT DISTINCT ua, ub, a, b FROM t") == "AAA\tBBB\t\t\n", what="the stored columns")
+    assert failures(node) == 0 and any("cannot store a column" in line and "fails" in line for line in node.log)
 
 
 def test_older_rows_store_nothing_of_a_value_that_is_only_hidden_nor_of_a_default_that_fails(node):

@@ -473,8 +473,13 @@ impl TableSchema {
     pub fn partition_types(&self) -> Vec<Type> {
         self.partition_key.iter().filter_map(|id| Some(self.column(*id)?.ty.clone())).collect()
     }
+    /// Of those that statements can name.
     pub fn column_named(&self, name: &str) -> Option<&ColumnDef> {
-        self.columns.iter().find(|c| &*c.name == name)
+        self.declared().find(|c| &*c.name == name)
+    }
+    /// The same, or else the hidden one of a key's expression with this text.
+    pub fn column_or_key_named(&self, name: &str) -> Option<&ColumnDef> {
+        self.column_named(name).or_else(|| self.columns.iter().find(|c| &*c.name == name))
     }
     /// The columns that MODIFY ORDER BY has added to the key of a table that folds rows.
     pub fn added_keys(&self) -> impl Iterator<Item = &ColumnDef> {

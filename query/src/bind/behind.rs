@@ -149,7 +149,7 @@ impl<'a> Binder<'a> {
                 if engine == Engine::GenerateRandom {
                     super::table_function::drop_list(&mut bound);
                 }
-                as_defined(&mut bound.columns, schema);
+                as_defined(&mut bound.columns, schema, &query);
                 let (plan, source) = super::from::subquery_source(bound, None);
                 self.declared(plan, source, schema, alias)
             }

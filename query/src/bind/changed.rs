@@ -36,8 +36,6 @@ pub(crate) enum AsRead {
     All,
     /// Those in which one is computed when it is read, being younger than the row or expired.
     Computed,
-    /// Those that are older than one, unless they compute it of a value that has expired: that may be only hidden, and come back.
-    Older,
     /// Those in which one has expired, and stores something else or in a former type.
     Stale,
 }
@@ -370,7 +368,6 @@ impl Binder<'_> {
         let call = |name: &str, args: Vec<Expr>| call_named(name, args, &self.env.context);
         let (schema, plan, scan, mut scope, place) = self.placed(table, partition)?;
         let (mut values, mut computed) = (BTreeMap::new(), Expr::literal(Value::UInt(0), Type::UInt8));
-        let mut spared = Vec::new();
         for (i, def) in readable(&schema).enumerate().filter(|(_, c)| ids.contains(&c.id)) {
             let value = self.source_column(&mut scope, 0, i)?;
             let mark = def.since.and_then(|id| schema.column(id));
@@ -378,12 +375,7 @@ impl Binder<'_> {
             if let Some(is_older) = is_older.clone().filter(|_| which != AsRead::Stale) {
                 computed = call("or", vec![computed, is_older])?;
             }
-            if which == AsRead::Older {
-                for source in crate::ddl::inputs(&schema, def.default.as_deref().into_iter().collect()) {
-                    let expired = self.as_default(|| self.has_expired(&schema, source, 0, &mut scope))?;
-                    spared.extend(is_older.clone().zip(expired));
-                }
-            } else if let Some(mut expired) = self.has_expired(&schema, def, 0, &mut scope)? {
+            if let Some(mut expired) = self.has_expired(&schema, def, 0, &mut scope)? {
                 if which == AsRead::Stale {
                     // By their texts: NaN equals nothing, and states have no comparison.
                     let [read, stored] =
@@ -398,9 +390,6 @@ impl Binder<'_> {
             }
             values.insert(def.id, value);
             values.extend(self.written_with(&schema, def));
-        }
-        for (is_older, expired) in spared {
-            computed = call("and", vec![computed, call("not", vec![call("and", vec![is_older, expired])?])?])?;
         }
         self.complete_nested(&schema, &scan, &mut values, Lengths::Any, &mut scope)?;
         let mut exprs = vec![(place.clone(), place.expr())];

@@ -3,8 +3,12 @@
 use super::{Binder, Scope, SourceColumn};
 use crate::expr::Expr;
 use crate::plan::Output;
+use crate::sql::ast;
+use crate::sql::rewrite::each_table;
 use olly_types::Result;
 use olly_types::schema::TableSchema;
+use std::cell::LazyCell;
+use std::collections::BTreeSet;
 
 impl Binder<'_> {
     /// A subquery's column `t.x` as `db.t.x`. Earlier builds gave it that name, by which stored views may read it.
@@ -53,7 +57,7 @@ impl Binder<'_> {
 
 /// Gives the columns of a view's query the names that its definition has for them. Beside an alias `s`, `*` calls a column `t.s`; in
 /// views of earlier builds it is `s`. These also differ in the tables and databases that stand in a name.
-pub fn as_defined(columns: &mut [Output], view: &TableSchema) {
+pub fn as_defined(columns: &mut [Output], view: &TableSchema, query: &ast::Query) {
     for (column, own) in columns.iter_mut().zip(view.columns.iter()) {
         // The numbers of subqueries depend on the build, and on whether the text is a stored one.
         let is_renumbered = own.name.contains(SUBQUERY) && unnumbered(&column.name).eq(unnumbered(&own.name));
@@ -63,11 +67,15 @@ pub fn as_defined(columns: &mut [Output], view: &TableSchema) {
             column.name = own.name.to_string();
         }
     }
+    let tables = LazyCell::new(|| qualifiers(query));
     for (at, own) in view.columns.iter().enumerate() {
         if columns.iter().any(|c| *c.name == *own.name) {
             continue;
         }
-        let is_it = |name: &str| name.strip_suffix(&*own.name).is_some_and(|table| table.ends_with('.'));
+        let unqualified = |name: &str| unqualified(name, &tables);
+        let is_it = |name: &str| {
+            name.strip_suffix(&*own.name).is_some_and(|table| table.ends_with('.') && unqualified(table).is_empty())
+        };
         let is_unknown = |c: &Output| view.column_named(&c.name).is_none();
         let is_twice = |c: &Output| columns.iter().filter(|other| other.name == c.name).count() > 1;
         let is_alike = |c: &Output| c.ty == own.ty && unqualified(&c.name) == unqualified(&own.name);
@@ -87,10 +95,28 @@ fn unnumbered(name: &str) -> impl Iterator<Item = &str> {
     name.split(SUBQUERY).map(|part| part.trim_start_matches(|c: char| c.is_ascii_digit()))
 }
 
-/// A column's name without the words that stand before dots.
-fn unqualified(name: &str) -> String {
+/// The databases, tables and aliases of tables in a query. Other words before a dot belong to a column's own name: `http.method`.
+fn qualifiers(query: &ast::Query) -> BTreeSet<String> {
+    let mut found = BTreeSet::new();
+    each_table(&mut query.clone(), &mut |table| {
+        let mut names = Vec::from_iter(&table.alias);
+        if let ast::TableExprKind::Table(own) = &table.kind {
+            names.extend(own.database.iter().chain([&own.name]));
+        }
+        found.extend(names.into_iter().map(|name| name.value.clone()));
+    });
+    found
+}
+
+/// A column's name without these words where they stand before dots.
+fn unqualified(name: &str, qualifiers: &BTreeSet<String>) -> String {
     let in_word = |c: char| c.is_alphanumeric() || c == '_';
-    name.split_inclusive('.').map(|p| p.strip_suffix('.').map_or(p, |p| p.trim_end_matches(in_word))).collect()
+    let bare = |piece: &str| {
+        let before =
+            |word: &String| piece.strip_suffix('.')?.strip_suffix(word).filter(|rest| !rest.ends_with(in_word));
+        qualifiers.iter().find_map(before).unwrap_or(piece).to_string()
+    };
+    name.split_inclusive('.').map(bare).collect()
 }
 
 #[cfg(test)]
@@ -99,12 +125,16 @@ mod tests {
     use olly_types::Type;
     use olly_types::schema::ColumnDef;
 
+    fn query() -> ast::Query {
+        crate::bind::view_query("SELECT * FROM db.t, db.u, db.other AS w").unwrap()
+    }
+
     #[test]
     fn a_view_of_an_earlier_build_finds_its_column() {
         let defined = ["s", "t.n", "n"].iter().zip(1..).map(|(name, id)| ColumnDef::plain(id, name, Type::String));
         let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
         let mut columns = ["t.s", "t.n"].map(|name| Output { id: 0, name: name.to_string(), ty: Type::String });
-        as_defined(&mut columns, &view);
+        as_defined(&mut columns, &view, &query());
         assert_eq!(columns.map(|c| c.name), ["s", "t.n"]);
     }
 
@@ -115,7 +145,7 @@ mod tests {
         let defined = names.iter().zip(1..).map(|(name, id)| ColumnDef::plain(id, name, Type::String));
         let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
         let mut columns = [1, 2, 3, 4].map(|number| Output { id: 0, name: hidden(number), ty: Type::String });
-        as_defined(&mut columns, &view);
+        as_defined(&mut columns, &view, &query());
         assert_eq!(columns.map(|c| c.name), ["HMAC('md5', a, 'key')".to_string(), hidden(1), hidden(2), hidden(4)]);
     }
 
@@ -126,7 +156,7 @@ mod tests {
         let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
         let output = |name: &str| Output { id: 0, name: name.to_string(), ty: Type::String };
         let mut columns = ["_subquery_1", "_subquery_2", "in(a, _subquery_3)"].map(output);
-        as_defined(&mut columns, &view);
+        as_defined(&mut columns, &view, &query());
         assert_eq!(columns.map(|c| c.name), names);
     }
 
@@ -137,7 +167,7 @@ mod tests {
         let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
         let output = |name: &str| Output { id: 0, name: name.to_string(), ty: Type::String };
         let mut columns = ["k", "k", "f(u.id)", "x", "g(t.a)", "u.a", "u.a"].map(output);
-        as_defined(&mut columns, &view);
+        as_defined(&mut columns, &view, &query());
         assert_eq!(columns.map(|c| c.name), ["k", "w.k", "f(db.u.id)", "x", "g(a)", "db.u.a", "u.a"]);
     }
 }

@@ -26,7 +26,7 @@ pub(crate) enum Hidden {
     TrulyExpired,
     /// Only those that a default reads. For all that writes rows anew, and is not there to take values away.
     InDefaults,
-    /// For TTLs' times and the table's TTL, which ClickHouse applies before those of columns.
+    /// For TTLs' times and the table's TTL, which ClickHouse applies before those of columns, and for the defaults that its merges store before.
     None,
 }
 

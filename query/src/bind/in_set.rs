@@ -109,8 +109,9 @@ impl<'a> Binder<'a> {
         }
         match names.as_slice() {
             [table] => {
+                let name = ast::TableName { database: None, name: ast::Ident::new(*table) };
                 self.env.shared.catalog.table(self.database_of(&self.env.database, table), table).is_some()
-                    || self.env.external.iter().any(|(n, _)| n == table)
+                    || super::table::external_table(self.env, &name).is_some()
                     || self.env.session.temporary(table).is_some()
             }
             ["system", table] if *table == "one" || self.env.shared.system.schema(table).is_some() => true,

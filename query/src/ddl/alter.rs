@@ -504,7 +504,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
                 return missing("constraint", &name.value);
             }
         }
-        ModifyQuery { query } => modify_query(env, t, query)?,
+        ModifyQuery { query } => view::modify_query(env, t, query)?,
         Statistics(s) => super::statistics::alter(env, t, s)?,
         ModifySqlSecurity(given) => {
             let security = view::security(env, t.engine, given)?;
@@ -571,29 +571,5 @@ fn order_by(env: &Arc<QueryEnv>, t: &mut TableSchema, expr: &ast::Expr, added: &
     (t.primary_key_clause, t.primary_key_text) = (format_expr(&primary), key_text(&primary));
     t.order_by_clause = format_expr(expr);
     t.sort_key_text = key_text(expr);
-    Ok(())
-}
-
-/// `MODIFY QUERY` of a materialized view.
-fn modify_query(env: &Arc<QueryEnv>, t: &mut TableSchema, query: &ast::Query) -> Result<()> {
-    let env = &Arc::new(env.in_database(&t.database));
-    let (made, given) = view::view_of(env, &mut query.clone(), true, false)?;
-    let Some(own) = t.view.as_mut() else { return Err(Error::new(Code::LogicalError, "a view without a query")) };
-    let target = own.target.as_ref().and_then(|t| env.shared.catalog.table(&t.database, &t.name));
-    if let Some(target) = target {
-        // ClickHouse asks for the columns only of the table that was made for the view; another leaves out what it has not.
-        let (known, others): (Vec<ColumnDef>, Vec<ColumnDef>) =
-            given.iter().cloned().partition(|c| target.column_named(&c.name).is_some());
-        if let Some(c) = others.first().filter(|_| own.inner_engine.is_some()) {
-            let text = format!("Column {} does not exist in the materialized view's inner table", c.name);
-            return Err(Error::new(Code::NoSuchColumnInTable, text));
-        }
-        view::takes(&target, &known)?;
-    }
-    (own.query, own.source, own.edition) = (made.query, made.source, made.edition);
-    // The table that was made for the view keeps its columns.
-    if own.inner_engine.is_none() {
-        t.columns = given;
-    }
     Ok(())
 }

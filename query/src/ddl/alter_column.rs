@@ -5,7 +5,9 @@ mod retype;
 use super::codecs::{codec_of, still_apply};
 use super::columns::{added, declarable, default_of, kept_text, or_null, refuse, says_null_once, suspicious, text_of};
 use super::create::since_mark;
-use super::readers::{hides_no_part, in_key, is_in_no_column_ttl, namesakes, readers, reads, reads_column};
+use super::readers::{
+    in_key, is_in_no_column_ttl, names_differ, namesakes, readers, reads, reads_column, takes_no_ttl,
+};
 use super::table_settings::{self, note_written, of_column};
 use crate::agg::combinator::state::checked;
 use crate::exec::QueryEnv;
@@ -142,6 +144,10 @@ impl<'a> Columns<'a> {
                 self.modified.push(column.value.clone());
                 // Parts have no values of what was an ALIAS.
                 if let Some(i) = named(t, &column.value).filter(|_| property == "ALIAS") {
+                    if self.table.column_named(&column.value).is_none_or(|c| c.default_kind != DefaultKind::Alias) {
+                        let text = format!("Column `{}` doesn't have ALIAS, cannot remove it", column.value);
+                        return Err(Error::new(Code::BadArguments, text));
+                    }
                     let stored = at(t, i)?.clone();
                     self.replace(t, i, stored)?;
                 }
@@ -275,8 +281,8 @@ impl<'a> Columns<'a> {
 
     /// Refuses a statement that has dropped a column, and left what read it, or after which a name means another. Its commands may come in any order.
     pub fn breaks_nothing(&self, t: &TableSchema) -> Result<()> {
-        let is_new = |c: &&ColumnDef| self.added.iter().chain(&self.renamed).any(|name| **name == *c.name);
-        t.declared_stored().filter(is_new).try_for_each(|c| hides_no_part(t, &c.name))?;
+        names_differ(t, Some(self.table))?;
+        takes_no_ttl(t, self.table)?;
         let was_stored = |c: &&ColumnDef| self.table.column_named(&c.name).is_some_and(ColumnDef::is_stored);
         t.declared().filter(|c| !c.is_stored()).filter(was_stored).try_for_each(|c| is_in_no_column_ttl(t, c))?;
         for (column, before) in self.dropped.iter().filter(|(_, before)| !before.is_empty()) {

@@ -225,7 +225,7 @@ pub(super) fn definition(
                 super::guards::new_projection(&schema)?;
             }
             for c in &mut schema.columns {
-                c.role = other.column_named(&c.name).filter(|o| o.ty == c.ty).and_then(|o| o.role);
+                c.role = other.column_or_key_named(&c.name).filter(|o| o.ty == c.ty).and_then(|o| o.role);
             }
             if c.comment.is_none() {
                 schema.comment.clone_from(&other.comment);
@@ -319,6 +319,7 @@ pub(super) fn definition(
     crate::insert::settle_routing(env, &mut schema);
     if !env.is_copying_definition {
         super::table_settings::check_granule_bytes(&schema)?;
+        super::readers::names_differ(&schema, None)?;
     }
     columns::check_ttl(&schema)?;
     super::ttl::never_null(env, &schema)?;

@@ -32,9 +32,10 @@ pub(super) enum Step {
     Group(usize),
     /// Columns store what they are read as.
     Values,
-    /// Rows that are older than a column store it, where they compute it of one that expires. Their ALTER does that, unless it is
-    /// killed or they come behind it.
-    Older,
+    /// Rows that are older than this column store it, which they compute of one that expires. Their ALTER does that, unless it is
+    /// killed or they come behind it. As in a merge of ClickHouse's they compute it of what they store, expired or not: so it is
+    /// never too late while [`Step::Values`] has not been.
+    Older(ColumnId),
 }
 
 /// The TTLs of a table at work.
@@ -161,9 +162,9 @@ impl Expiry<'_> {
                 let groupings = ttl::groupings(self.env, now, self.occasion_for(now))?;
                 groupings.get(nth).map(|by| b.to_be_grouped(now, &meant.values, by))
             }
-            Step::Older => Some(exposed(now))
-                .filter(|ids| !ids.is_empty())
-                .map(|ids| b.as_read(now, &meant.values, &ids, AsRead::Older)),
+            Step::Older(id) => {
+                exposed(now).contains(&id).then(|| b.as_read(now, &meant.values, &[id], AsRead::Computed))
+            }
             Step::Values => {
                 let which = if self.occasion == Occasion::Merge { AsRead::Stale } else { AsRead::Computed };
                 Some(self.columns(now))
@@ -202,8 +203,8 @@ impl Expiry<'_> {
         let hidden = match (step, self.occasion) {
             (Step::Values, Occasion::Merge) => Hidden::TrulyExpired,
             (Step::Values, _) => Hidden::Expired,
-            (Step::Group(_) | Step::Older, _) => Hidden::InDefaults,
-            (Step::Delete(_), _) => Hidden::None,
+            (Step::Group(_), _) => Hidden::InDefaults,
+            (Step::Delete(_) | Step::Older(_), _) => Hidden::None,
         };
         TtlView { hidden, arrived_by: self.arrived_by, is_strict: true }
     }

@@ -1,12 +1,13 @@
 //! What in a table's definition reads a column. `a.b` is a part of column `a`, unless another column is called so.
 
-use super::subcolumns::subcolumns;
+use super::subcolumns::{leaves, subcolumns};
 use super::ttl;
 use crate::insert::nested_of;
 use crate::sql::rewrite::{columns_read, drop_aliases, expand_aliases, inline_aliases, is_within};
 use crate::sql::{ast, expression_of};
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
-use olly_types::{Code, ColumnId, Error, Result, Type};
+use olly_types::{Code, ColumnId, Error, Result};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// Spares parsing, which is asked for every pair of columns: a name is written as it is but for escapes and quotes around its parts.
@@ -27,33 +28,61 @@ pub(super) fn namesakes(columns: &[ColumnDef], column: &ColumnDef) -> Vec<Arc<st
     others.filter(|c| !is_part(&c.name)).map(|c| Arc::clone(&c.name)).collect()
 }
 
-/// 36 for a new column of a MergeTree table that is called as a part of a tuple or a map: keys and TTLs would come to read it.
-pub(super) fn hides_no_part(t: &TableSchema, name: &str) -> Result<()> {
-    // In ClickHouse these have other files than a column of their name.
-    if name.contains(".size") || name.ends_with(".null") {
-        return Ok(());
-    }
-    let has_it = |c: &&ColumnDef| {
-        matches!(c.ty, Type::Tuple(_) | Type::Map(..)) && subcolumns(&c.name, &c.ty).iter().any(|(own, _)| own == name)
-    };
-    match t.declared_stored().find(has_it).filter(|_| t.engine.is_merge_tree()) {
-        Some(whole) => {
-            Err(Error::new(Code::BadArguments, format!("`{name}` is a part of column `{}` already", whole.name)))
+/// 36 where a value in one column of a MergeTree table is called as one in another (`p.x` beside a tuple `p`), unless it was so
+/// `before`: keys and TTLs that read the one would come to read the other.
+pub(super) fn names_differ(t: &TableSchema, before: Option<&TableSchema>) -> Result<()> {
+    let known = before.map(shared_names).unwrap_or_default();
+    match shared_names(t).into_iter().find(|(name, _)| !known.contains_key(name)) {
+        Some((name, [one, other])) if t.engine.is_merge_tree() => {
+            let text = format!("Columns `{one}` and `{other}` both have a value that is called `{name}`: rename one");
+            Err(Error::new(Code::BadArguments, text))
         }
-        None => Ok(()),
+        _ => Ok(()),
     }
+}
+
+/// Such names, each with two columns that have it.
+fn shared_names(t: &TableSchema) -> BTreeMap<String, [&str; 2]> {
+    let (mut owners, mut shared) = (BTreeMap::new(), BTreeMap::new());
+    for column in t.declared_stored() {
+        for name in leaves(&column.name, &column.ty) {
+            let first = *owners.entry(name.clone()).or_insert(&*column.name);
+            if *first != *column.name {
+                shared.insert(name, [first, &*column.name]);
+            }
+        }
+    }
+    shared
+}
+
+/// 48 where a column has come under a name by which a TTL has read a part of another: rows would expire by the new one's values.
+pub(super) fn takes_no_ttl(t: &TableSchema, before: &TableSchema) -> Result<()> {
+    let read_in = |t: &TableSchema| -> Vec<String> {
+        let earlier = t.earlier_ttls.iter().map(|own| own.text.as_str());
+        ttl::all(t).into_iter().chain(earlier).flat_map(ttl::names).collect()
+    };
+    let (mut read, then) = (read_in(t), read_in(before));
+    read.retain(|name| then.contains(name));
+    let taker = t.declared().find(|c| before.column_named(&c.name).is_none() && is_named(&t.columns, &read, c));
+    taker.map_or(Ok(()), |c| {
+        Err(Error::unsupported(format!(
+            "a column `{}`, as a TTL calls a part of another one (remove that TTL first),",
+            c.name
+        )))
+    })
 }
 
 /// 47 where the TTL of a column reads one that is stored no more.
 pub(super) fn is_in_no_column_ttl(t: &TableSchema, column: &ColumnDef) -> Result<()> {
-    match t.columns.iter().find(|c| c.ttl.as_deref().is_some_and(|ttl| reads_column(&t.columns, ttl, column))) {
-        Some(other) => {
-            let text =
-                format!("Missing columns: '{}' while processing the TTL of column `{}`", column.name, other.name);
-            Err(Error::new(Code::UnknownIdentifier, text))
-        }
-        None => Ok(()),
-    }
+    expiring_by(t, column).next().map_or(Ok(()), |other| {
+        let text = format!("Missing columns: '{}' while processing the TTL of column `{}`", column.name, other.name);
+        Err(Error::new(Code::UnknownIdentifier, text))
+    })
+}
+
+/// The columns whose TTL reads this one.
+fn expiring_by<'t>(t: &'t TableSchema, column: &ColumnDef) -> impl Iterator<Item = &'t ColumnDef> {
+    t.columns.iter().filter(|c| c.ttl.as_deref().is_some_and(|ttl| reads_column(&t.columns, ttl, column)))
 }
 
 /// Whether one of the names that an expression reads means the column, or a part of it.
@@ -164,8 +193,7 @@ pub(super) fn readers(t: &TableSchema, column: &ColumnDef) -> Vec<String> {
     if is_among(&t.columns, &ttl::names(&t.ttl_text), column) {
         out.push("the TTL of the table".to_string());
     }
-    let expiring = t.columns.iter().filter(|c| c.ttl.as_deref().is_some_and(is_read));
-    out.extend(expiring.map(|c| format!("the TTL of column `{}`", c.name)));
+    out.extend(expiring_by(t, column).map(|c| format!("the TTL of column `{}`", c.name)));
     out.extend(t.indexes.iter().filter(|i| is_read(&i.expression)).map(|i| format!("skip index {}", i.name)));
     out.extend(t.constraints.iter().filter(|k| is_read(&k.expression)).map(|k| format!("constraint {}", k.name)));
     out

@@ -52,6 +52,24 @@ pub(crate) fn subcolumns(name: &str, ty: &Type) -> Vec<(String, Type)> {
     out
 }
 
+/// The names of the values in a column that hold no others: its own, or those of the elements of its tuples and maps. ClickHouse
+/// calls its files so; sizes and marks of NULL have files of other names.
+pub(super) fn leaves(name: &str, ty: &Type) -> Vec<String> {
+    let of = |part: &str, ty: &Type| leaves(&format!("{name}.{part}"), ty);
+    match ty.unnamed() {
+        Type::Nullable(t) | Type::Array(t) => leaves(name, t),
+        Type::Map(k, v) => [of("keys", k), of("values", v)].concat(),
+        Type::Tuple(elements) if !elements.is_empty() => {
+            elements.iter().enumerate().flat_map(|(i, (own, t))| of(&element_name(i, own.as_deref()), t)).collect()
+        }
+        _ => vec![name.to_string()],
+    }
+}
+
+fn element_name(place: usize, own: Option<&str>) -> String {
+    own.map_or_else(|| (place + 1).to_string(), str::to_string)
+}
+
 /// `depth`: arrays around the type; `around` makes the type of a part of its.
 fn parts(name: &str, ty: &Type, depth: usize, around: &dyn Fn(Type) -> Type, out: &mut Vec<(String, Type)>) {
     let mut own = |part: String, ty: Type| out.push((format!("{name}.{part}"), around(ty)));
@@ -78,8 +96,7 @@ fn parts(name: &str, ty: &Type, depth: usize, around: &dyn Fn(Type) -> Type, out
         }
         Type::Tuple(elements) => {
             for (i, (element, t)) in elements.iter().enumerate() {
-                let part = element.as_deref().map_or_else(|| (i + 1).to_string(), str::to_string);
-                let name = format!("{name}.{part}");
+                let name = format!("{name}.{}", element_name(i, element.as_deref()));
                 out.push((name.clone(), around(t.clone())));
                 parts(&name, t, depth, around, out);
             }

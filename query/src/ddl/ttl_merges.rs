@@ -223,17 +223,30 @@ impl TtlMerge<'_> {
         Ok((needed, times.to_come.map_or(NEVER, |(first, _)| first)))
     }
 
-    /// [`Step::Older`], long before anything expires. The rows are in a new part then. A default that fails for one of them is told
-    /// once, since it would again.
+    /// [`Step::Older`], when a part is new and again when its values expire. The rows are in a new part then.
     fn store_older(&self, part: PartId) -> Result<()> {
-        let has_rows = self.expiry.has_rows(Step::Older, &self.only(vec![part]));
-        match has_rows.and_then(|any| Ok(any && self.merge_part(part, &[Step::Older])?)) {
-            Err(error) if !error.is_cut_short() => {
-                let (table, partition) = (self.expiry.table.table_ref(), &self.key.partition);
-                tracing::warn!(%table, partition, %error, "older rows cannot store a column, and lose it when its source expires");
-                Ok(())
+        let mut steps = Vec::new();
+        for step in exposed(self.expiry.table).into_iter().map(Step::Older) {
+            if self.unless_default_fails(step, self.expiry.has_rows(step, &self.only(vec![part])))? {
+                steps.push(step);
             }
-            stored => stored.map(drop),
+        }
+        if !steps.is_empty() {
+            self.merge_part(part, &steps)?;
+        }
+        Ok(())
+    }
+
+    /// A column that older rows cannot compute is passed over: it keeps neither others from being stored nor values from expiring.
+    fn unless_default_fails<T: Default>(&self, step: Step, outcome: Result<T>) -> Result<T> {
+        match (step, outcome) {
+            (Step::Older(id), Err(error)) if !error.is_cut_short() => {
+                let (table, partition) = (self.expiry.table, &self.key.partition);
+                let (column, table) = (table.column(id).map(|c| &*c.name), table.table_ref());
+                tracing::warn!(%table, partition, column, %error, "older rows cannot store a column, and lose it when its source expires");
+                Ok(T::default())
+            }
+            (_, outcome) => outcome,
         }
     }
 
@@ -270,7 +283,10 @@ impl TtlMerge<'_> {
         for step in steps {
             // Each leaves the rows in a part of another name.
             let own = self.only(ids().filter(|id| !others.contains(id)).collect());
-            self.take(*step, &own, (steps.last() == Some(step)).then_some(&*settled))?;
+            self.unless_default_fails(
+                *step,
+                self.take(*step, &own, (steps.last() == Some(step)).then_some(&*settled)),
+            )?;
         }
         Ok(true)
     }

@@ -310,6 +310,31 @@ fn readable(query: &ast::Query) -> Result<String> {
     Ok(printed)
 }
 
+/// `MODIFY QUERY` of a materialized view.
+pub(super) fn modify_query(env: &Arc<QueryEnv>, t: &mut TableSchema, query: &ast::Query) -> Result<()> {
+    let env = &Arc::new(env.in_database(&t.database));
+    let (made, given) = view_of(env, &mut query.clone(), true, false)?;
+    let Some(own) = t.view.as_mut() else { return Err(Error::new(Code::LogicalError, "a view without a query")) };
+    let target = own.target.as_ref().and_then(|t| env.shared.catalog.table(&t.database, &t.name));
+    if let Some(target) = target {
+        // ClickHouse asks for the columns only of the table that was made for the view; another leaves out what it has not.
+        let (known, others): (Vec<ColumnDef>, Vec<ColumnDef>) =
+            given.iter().cloned().partition(|c| target.column_named(&c.name).is_some());
+        if let Some(c) = others.first().filter(|_| own.inner_engine.is_some()) {
+            let text = format!("Column {} does not exist in the materialized view's inner table", c.name);
+            return Err(Error::new(Code::NoSuchColumnInTable, text));
+        }
+        takes(&target, &known)?;
+        converts(env, &target, &known)?;
+    }
+    (own.query, own.source, own.edition) = (made.query, made.source, made.edition);
+    // The table that was made for the view keeps its columns.
+    if own.inner_engine.is_none() {
+        t.columns = given;
+    }
+    Ok(())
+}
+
 /// Whether a table takes the columns that a view gives.
 pub(super) fn takes(target: &TableSchema, given: &[ColumnDef]) -> Result<()> {
     for c in given {

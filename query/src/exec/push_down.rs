@@ -28,6 +28,9 @@ impl OptimizerRule for PushDown {
         if has_too_many_copies(&conditions, below)? || would_leave_rows(&conditions, below) {
             return Ok(Transformed::no(plan));
         }
+        if let Some(apart) = random_above_groups(&conditions, below) {
+            return Ok(Transformed::yes(apart));
+        }
         of_plain_keys(plan)?.transform_data(|plan| self.0.rewrite(plan, config))?.transform_data(through_ours)
     }
 }
@@ -68,6 +71,15 @@ fn would_leave_rows(conditions: &[&DfExpr], below: &LogicalPlan) -> bool {
         _ => false,
     };
     makes_rows && conditions.iter().copied().flat_map(split_conjunction).any(|e| !e.any_column_refs())
+}
+
+/// The conditions over groups with the random ones on top, where they stay: DataFusion would ask them of each row. The others move
+/// when the rule comes to them.
+fn random_above_groups(conditions: &[&DfExpr], below: &LogicalPlan) -> Option<LogicalPlan> {
+    let LogicalPlan::Aggregate(_) = below else { return None };
+    let (random, plain): (Vec<_>, _) =
+        conditions.iter().rev().copied().flat_map(split_conjunction).partition(|e| e.is_volatile());
+    (!random.is_empty()).then(|| filtered(filtered(below.clone(), plain), random))
 }
 
 /// Whether they stay above a UNION.

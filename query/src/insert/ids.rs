@@ -110,7 +110,7 @@ impl Ids {
             filled.insert(Arc::clone(&c.name))
                 && table.column_named(&c.name).is_none_or(|last| last.default != c.default)
         };
-        let converts = |(_, c): &(TableId, &ColumnDef)| table.column_named(&c.name).is_some_and(|last| last.ty != c.ty);
+        let converts = |(_, c): &(TableId, &ColumnDef)| other_type(table, &c.name, &c.ty).is_some();
         // Any of those before may end up in a key.
         let drawn_before = before().map(|(_, c)| c).filter(|c| is_drawn(env, c));
         let drawn = drawn_for_keys(env, table).into_iter().chain(drawn_before);
@@ -151,8 +151,8 @@ impl Ids {
             let fronts: BTreeSet<&TableId> = filling.chain(self.converting.iter().map(|(front, _)| front)).collect();
             fronts.iter().for_each(|front| h.field(&front.0.to_le_bytes()));
             self.converting.iter().for_each(|(_, ty)| h.field(ty.to_string().as_bytes()));
-            let is_converted = |name: &str, ty: &Type| self.table.column_named(name).is_some_and(|c| c.ty != *ty);
-            if !self.converting.is_empty() || given.stated().any(|(name, ty, _)| is_converted(name, ty)) {
+            let is_converted = given.stated().any(|(name, ty, _)| other_type(&self.table, name, ty).is_some());
+            if is_converted || !self.converting.is_empty() {
                 self.conversions.iter().for_each(|setting| h.field(setting.as_bytes()));
             }
         }
@@ -253,6 +253,11 @@ fn is_repeatable(env: &QueryEnv, query: &ast::Query, has_token: bool) -> Result<
     }
 }
 
+/// The type that a table converts a column to, where it is given in another.
+fn other_type<'t>(table: &'t TableSchema, column: &str, given: &Type) -> Option<&'t Type> {
+    table.column_named(column).map(|own| &own.ty).filter(|own| *own != given)
+}
+
 /// Equal values give equal bytes, however their arrays are laid out and in whatever order the columns were named.
 fn hash_rows(given: &Given, table: &TableSchema, h: &mut ContentHasher) -> Result<()> {
     h.field(&(given.block.rows as u64).to_le_bytes());
@@ -261,8 +266,8 @@ fn hash_rows(given: &Given, table: &TableSchema, h: &mut ContentHasher) -> Resul
     for (name, ty, array) in columns {
         h.field(name.as_bytes());
         h.field(ty.to_string().as_bytes());
-        if let Some(column) = table.column_named(name).filter(|column| column.ty != *ty) {
-            h.field(column.ty.to_string().as_bytes());
+        if let Some(stored) = other_type(table, name, ty) {
+            h.field(stored.to_string().as_bytes());
         }
         let omitted = given.defaults.get(name).filter(|mask| mask.true_count() > 0);
         for array in [Arc::clone(array)].into_iter().chain(omitted.map(|mask| Arc::new(mask.clone()) as ArrayRef)) {

@@ -6,7 +6,7 @@
 use super::arrival;
 use super::complete::BatchCompleter;
 use super::storable::Storable;
-use super::views::{Followers, are_followed, weigh, with_rows_of_views};
+use super::views::{Followers, are_followed, has_all_columns, weigh, with_rows_of_views};
 use super::write::stored;
 use crate::ddl::{inputs_beside, key_reads, terms_of_ttl, ttl_may_fail, would_expire};
 use crate::engine::Engine;
@@ -96,7 +96,7 @@ fn settle_trace_times(catalog: &dyn CatalogView, block: &mut WriteBlock) -> Vec<
 fn altered_table(catalog: &dyn CatalogView, section: &Section) -> Option<Arc<TableSchema>> {
     let table = catalog.table_by_id(section.table)?;
     let has_checks = table.constraints.iter().any(|c| !c.assume) || ttl_may_fail(&table);
-    let has_more = table.stored_columns().count() != section.batch.columns.len();
+    let has_more = !has_all_columns(&table, &section.batch);
     (has_checks || has_more || !keys_of_other_zones(&table).is_empty()).then_some(table)
 }
 
@@ -173,19 +173,21 @@ fn lacking_but<'t>(table: &'t TableSchema, batch: &Batch, left_out: &[&ColumnDef
     table.stored_columns().filter(|c| batch.column(c.id).is_none() && !gone.contains(&c.id)).collect()
 }
 
-/// Makes these columns, and what they, the table's constraints and some `other` expressions read, also by way of defaults.
+/// Makes these columns, and what they, the table's constraints and the TTL that is `checked` read, also by way of defaults.
 fn completer_of(
     env: &Arc<QueryEnv>,
     table: &Arc<TableSchema>,
     batch: &Batch,
     columns: &[&ColumnDef],
-    (other, storable): (&[String], Option<Storable>),
+    checked: Option<Storable>,
 ) -> Result<BatchCompleter> {
+    let terms: Vec<String> =
+        if checked.is_some() { terms_of_ttl(table)?.iter().map(format_expr).collect() } else { Vec::new() };
     let checks = table.constraints.iter().filter(|c| !c.assume).map(|c| &*c.expression);
     let defaults = columns.iter().filter(|c| !table.is_former(c.id)).filter_map(|c| c.default.as_deref());
-    let texts = checks.chain(defaults).chain(other.iter().map(String::as_str)).collect();
+    let texts = checks.chain(defaults).chain(terms.iter().map(String::as_str)).collect();
     let read = inputs_beside(table, texts, |c| batch.column(c.id).is_some());
-    BatchCompleter::new(env, table, batch, |id| columns.iter().chain(&read).any(|c| c.id == *id), storable)
+    BatchCompleter::new(env, table, batch, |id| columns.iter().chain(&read).any(|c| c.id == *id), checked)
 }
 
 /// Takes the rows out of a batch for which a constraint, a TTL, or a column that they cannot be stored without, cannot be computed. An
@@ -195,8 +197,7 @@ fn take_failing(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, batch: &mut Batch
     let views = env.shared.catalog.views_of(&table.database, &table.name);
     let is_followed = views.iter().any(|view| view.view.as_ref().is_some_and(|own| own.query != TRACE_TIMES));
     let needed = lacking_but(table, batch, &if is_followed { Vec::new() } else { dispensable(table, batch) });
-    let terms: Vec<String> = terms_of_ttl(table)?.iter().map(format_expr).collect();
-    let Ok(checks) = completer_of(env, table, batch, &needed, (&terms, Storable::of(env, table).ok())) else {
+    let Ok(checks) = completer_of(env, table, batch, &needed, Storable::of(env, table).ok()) else {
         return Ok(None);
     };
     let all = checks.read_of(batch)?;
@@ -278,12 +279,12 @@ impl Completion {
     fn in_part(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, batch: &Batch, room: u64) -> Result<Completion> {
         let without = |left_out: &[&ColumnDef]| {
             let kept = lacking_but(table, batch, left_out);
-            let mut made = Completion::of(env, &completer_of(env, table, batch, &kept, (&[], None))?, batch)?;
+            let mut made = Completion::of(env, &completer_of(env, table, batch, &kept, None)?, batch)?;
             made.added.columns.retain(|column| kept.iter().any(|c| c.id == column.id));
             Ok(made)
         };
         let alone = |column: &ColumnDef| {
-            let completer = completer_of(env, table, batch, &[column], (&[], None))?;
+            let completer = completer_of(env, table, batch, &[column], None)?;
             completer.complete(env, batch.rows, completer.read_of(batch)?, |_, _| {})
         };
         let all = dispensable(table, batch);

@@ -309,13 +309,17 @@ pub(super) fn weigh(block: &mut WriteBlock) -> Result<()> {
     Ok(())
 }
 
+/// Whether a batch of this version of a table lacks none of its stored columns.
+pub(super) fn has_all_columns(table: &TableSchema, batch: &Batch) -> bool {
+    table.stored_columns().count() == batch.columns.len()
+}
+
 /// The rows as a part of their table has them, folded and sorted, once all views have seen them as they came.
 fn as_part(env: &Arc<QueryEnv>, section: Section) -> Result<Section> {
     // Beside an ALTER they stay as they are, which changes no answer.
     let table = env.shared.catalog.table_by_id(section.table).filter(|t| t.version == section.schema_version);
     // So do those of OTLP that lack a column which fails for them.
-    let is_sorted =
-        |t: &TableSchema| is_small(t, section.batch.rows) && t.stored_columns().count() == section.batch.columns.len();
+    let is_sorted = |t: &TableSchema| is_small(t, section.batch.rows) && has_all_columns(t, &section.batch);
     let Some(table) = table.filter(|t| t.fold.is_some() || is_sorted(t)) else { return Ok(section) };
     let TableRows { mut columns, mut rows, .. } = rows_of(env, &table, &section)?;
     if super::fold::wanted(env, &table, &columns)? {
@@ -448,7 +452,7 @@ fn rows_of(env: &Arc<QueryEnv>, source: &Arc<TableSchema>, section: &Section) ->
 
 /// A table as the views of one before it read its new rows: with the columns of that one, in their order, and with its ALIAS columns.
 fn shown_by(front: &TableSchema, table: &TableSchema) -> TableSchema {
-    let shown = |c: &ColumnDef| match table.column_named(&c.name) {
+    let shown = |c: &ColumnDef| match table.column_or_key_named(&c.name) {
         // Its own id may be that of a column of the other table.
         _ if !c.is_stored() => Some(ColumnDef { id: ColumnId(u32::MAX - c.id.0), ..c.clone() }),
         // The kind decides whether `*` has it.
@@ -483,7 +487,7 @@ fn section_of(
     let env = Arc::new(env);
     let (mut bound, place) = with_binder(&env, |b| Ok((b.query(&query, &Rc::default())?, b.fresh())))?;
     super::block_order::keep(&env, &mut bound.plan, place)?;
-    crate::bind::as_defined(&mut bound.columns, view);
+    crate::bind::as_defined(&mut bound.columns, view, &query);
     let (mut block, _held) = run::whole(&env, bound)?;
     let found = block.rows;
     if found == 0 {
@@ -492,9 +496,7 @@ fn section_of(
     let mut last = Arc::clone(target);
     let first = completing.first_mut().unwrap_or(&mut last);
     // One that the table has lost since the view was made, or has only as an ALIAS now.
-    block.columns.retain(|(name, ..)| {
-        first.column_named(name).is_some_and(|c| !c.hidden && c.default_kind != DefaultKind::Alias)
-    });
+    block.columns.retain(|(name, ..)| first.column_named(name).is_some_and(|c| c.default_kind != DefaultKind::Alias));
     // A table that hands rows on need not be among those that complete them.
     if let Some(direct) = view.target().and_then(|to| env.shared.catalog.table(&to.database, &to.name)) {
         block.columns.retain(|(name, ..)| !is_front(&direct) || direct.column_named(name).is_some());

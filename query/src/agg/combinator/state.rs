@@ -224,32 +224,31 @@ pub fn same_states(a: &StateOf, b: &StateOf) -> Result<bool> {
     Ok(a == b || layout(a)? == layout(b)?)
 }
 
-/// Whether `from` are counts of Nullable values, and `to` those of rows: these lack the byte that tells a group without values.
-fn is_plainer_count(from: &StateOf, to: &StateOf) -> Result<bool> {
-    let (from, to) = (layout(from)?, layout(to)?);
-    Ok(*from.function == *"count"
-        && from.function == to.function
-        && !from.arguments.is_empty()
-        && to.arguments.is_empty())
+/// Where both are counts, whether each is of Nullable values: such a state begins with a byte that tells a group without values.
+fn marks_of_counts(from: &StateOf, to: &StateOf) -> Result<Option<(bool, bool)>> {
+    let mark = |state| layout(state).map(|own| (*own.function == *"count").then_some(!own.arguments.is_empty()));
+    Ok(mark(from)?.zip(mark(to)?))
 }
 
 /// Whether CAST makes such states of values of a type.
 pub fn is_made_of(to: &StateOf, from: &Type) -> Result<bool> {
     match from.base().unnamed() {
-        Type::AggregateFunction(from) => Ok(same_states(from, to)? || is_plainer_count(from, to)?),
+        Type::AggregateFunction(from) => Ok(same_states(from, to)? || marks_of_counts(from, to)?.is_some()),
         other => Ok(matches!(other, Type::String | Type::Nothing)),
     }
 }
 
 /// States as those of another type, which [`is_made_of`] them.
 pub fn converted(array: &ArrayRef, from: &StateOf, to: &StateOf) -> Result<ArrayRef> {
-    let Some(states) = array.as_binary_view_opt().filter(|_| is_plainer_count(from, to).is_ok_and(|is| is)) else {
+    let marks = marks_of_counts(from, to).ok().flatten().filter(|(had, has)| had != has);
+    let Some((states, (had_mark, _))) = array.as_binary_view_opt().zip(marks) else {
         return Ok(Arc::clone(array));
     };
     let mut out = BinaryViewBuilder::with_capacity(array.len());
     for state in states {
         match bytes(state.unwrap_or_default())? {
-            Some([_, count @ ..]) => out.append_value([&[VERSION], count].concat()),
+            Some([_, count @ ..]) if had_mark => out.append_value([&[VERSION], count].concat()),
+            Some(count @ [_, ..]) => out.append_value([&[VERSION, 1], count].concat()),
             _ => out.append_value([]),
         }
     }

@@ -147,7 +147,9 @@ impl Writer {
     fn text(self) -> String {
         const WORD: &[u8] = b"INTERVAL";
         let bytes = self.out.as_bytes();
-        if !bytes.windows(WORD.len()).any(|some| some.eq_ignore_ascii_case(WORD)) {
+        // Most texts with the word have it inside of a name, as `toIntervalDay` and `toStartOfInterval` do.
+        let is_inside = |at: usize| bytes[..at].last().is_some_and(u8::is_ascii_alphabetic);
+        if !bytes.windows(WORD.len()).enumerate().any(|(at, some)| some.eq_ignore_ascii_case(WORD) && !is_inside(at)) {
             return self.out;
         }
         let mut lexer = Lexer::new(bytes, 0, 0);
