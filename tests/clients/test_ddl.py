@@ -195,6 +195,14 @@ def test_a_detached_table_counts_for_the_limit_of_drop_database(ask):
     assert ask("SELECT count() FROM t")[0].endswith("\n1000\n")
 
 
+def test_a_table_as_a_view_reads_the_database_in_which_it_was_made(ask, db):
+    """ClickHouse looks in `default`, whoever asks."""
+    db.query("CREATE TABLE y ENGINE = Memory AS SELECT 1 AS k")
+    db.query("CREATE TABLE v AS view(SELECT k FROM y)")
+    ask("CREATE TABLE y ENGINE = Memory AS SELECT 2 AS k")
+    assert ask(f"SELECT k FROM {db.database}.v")[0].endswith("\n1\n")
+
+
 def test_sharding_keys_that_clickhouse_takes(ask):
     """chDB says of each that the cluster is missing, which it looks for last."""
     ask("CREATE TABLE t (k UInt64, s LowCardinality(String), day Date, e Enum8('a'), wide Int128, ip IPv4, pair Tuple(x UInt8), m UInt8 MATERIALIZED 1) ENGINE = Memory")

@@ -100,7 +100,10 @@ impl EachRow {
             c.expect(b':')?;
             c.skip_space();
             let key = String::from_utf8_lossy(&name).into_owned();
-            if let Some(at) = rows.meant(&key)? {
+            // An object is for `service.name` before it is for `service`.
+            if !(c.peek() == Some(b'{') && is_nested(rows, &key))
+                && let Some(at) = rows.meant(&key)?
+            {
                 rows.mention(at);
                 // The same name in another case, behind the value.
                 let more = || rows.options.json_ignores_more && rows.is_whole();
@@ -111,12 +114,7 @@ impl EachRow {
                 }
                 continue;
             }
-            // One level deep, as in ClickHouse: the name is what columns have before their first dot.
-            let is_key = |head: &str| {
-                head == key || rows.options.names != Matching::MatchCase && head.eq_ignore_ascii_case(&key)
-            };
-            let is_head = |(column, _): &(String, Type)| column.split_once('.').is_some_and(|(head, _)| is_key(head));
-            if rows.options.import_nested_json && rows.columns.iter().any(is_head) {
+            if is_nested(rows, &key) {
                 self.object(c, rows, &format!("{key}."))?;
                 continue;
             }
@@ -129,6 +127,14 @@ impl EachRow {
             skip_json(c)?;
         }
     }
+}
+
+/// Whether the members of an object under this key are columns. One level deep, as in ClickHouse: it is what they have before their first dot.
+fn is_nested(rows: &Rows, key: &str) -> bool {
+    let is_key =
+        |head: &str| head == key || rows.options.names != Matching::MatchCase && head.eq_ignore_ascii_case(key);
+    let is_head = |(column, _): &(String, Type)| column.split_once('.').is_some_and(|(head, _)| is_key(head));
+    rows.options.import_nested_json && rows.columns.iter().any(is_head)
 }
 
 impl RowParser for EachRow {

@@ -1,7 +1,7 @@
 //! What stands behind a table's name: rows of the store, rows in memory, a view's query, or another table.
 
 use super::virtuals::is_virtual;
-use super::{Binder, Scope, Source, SourceColumn, Target, as_defined, call_named, cast, shards};
+use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast, shards};
 use crate::engine::Used;
 use crate::exec::TableRows;
 use crate::exec::most_partitions::MostPartitions;
@@ -144,12 +144,12 @@ impl<'a> Binder<'a> {
                         select.projection.extend(ORIGIN.into_iter().filter(|c| has_origin_behind(schema, c)).map(name));
                     }
                 }
-                let mut bound = self.for_shard(shard, || self.indirectly(|| self.query(&query, &Rc::default())))?;
+                let bind = || self.for_shard(shard, || self.indirectly(|| self.query(&query, &Rc::default())));
+                let mut bound = self.as_defined(schema, bind)?;
                 self.last.set(is_unseen);
                 if engine == Engine::GenerateRandom {
                     super::table_function::drop_list(&mut bound);
                 }
-                as_defined(&mut bound.columns, schema, &query);
                 let (plan, source) = super::from::subquery_source(bound, None);
                 self.declared(plan, source, schema, alias)
             }

@@ -1,16 +1,59 @@
 //! Names that earlier builds gave to columns, and that the views which they stored still have.
 
-use super::{Binder, Scope, SourceColumn};
+use super::{Binder, Scope, Source, SourceColumn};
 use crate::expr::Expr;
-use crate::plan::Output;
-use crate::sql::ast;
-use crate::sql::rewrite::each_table;
+use crate::plan::{Bound, Output};
 use olly_types::Result;
 use olly_types::schema::TableSchema;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// What a table, subquery or query of WITH is called in FROM.
+pub(super) struct Named {
+    alias: Option<String>,
+    cte: Option<String>,
+    table: Option<(Arc<str>, Arc<str>)>,
+}
+
+impl Named {
+    fn words(&self) -> impl Iterator<Item = &str> {
+        let stored = self.table.iter().flat_map(|(database, name)| [&**database, &**name]);
+        self.alias.iter().chain(&self.cte).map(String::as_str).chain(stored)
+    }
+}
+
+/// Tells the dots that the binder has put into the names of a query's columns from those that tables have there: `http.method`.
+struct Dots {
+    /// The databases, tables and aliases of tables in the query.
+    qualifiers: BTreeSet<String>,
+    /// The columns of these tables.
+    columns: BTreeSet<Arc<str>>,
+}
 
 impl Binder<'_> {
+    pub(super) fn note_table(&self, source: &Source) {
+        let named = Named { alias: source.alias.clone(), cte: source.cte.clone(), table: source.name.clone() };
+        self.tables.borrow_mut().push(named);
+    }
+
+    /// Binds the query of a view, and gives its columns the names that the definition has for them.
+    pub(crate) fn as_defined(&self, view: &TableSchema, bind: impl FnOnce() -> Result<Bound>) -> Result<Bound> {
+        let before = self.tables.borrow().len();
+        let mut bound = bind()?;
+        as_defined(&mut bound.columns, view, || {
+            let all = self.tables.borrow();
+            let own = || all.iter().skip(before);
+            let stored =
+                own().filter_map(|t| t.table.as_ref().and_then(|(db, name)| self.env.shared.catalog.table(db, name)));
+            Dots {
+                qualifiers: own().flat_map(Named::words).map(str::to_string).collect(),
+                columns: stored.flat_map(|t| t.declared().map(|c| Arc::clone(&c.name)).collect::<Vec<_>>()).collect(),
+            }
+        });
+        Ok(bound)
+    }
+
     /// A subquery's column `t.x` as `db.t.x`. Earlier builds gave it that name, by which stored views may read it.
     pub(super) fn with_database<'q>(&self, names: &[&str], s: &mut Scope<'q>) -> Result<Option<Expr>> {
         let [database, table, column] = names else { return Ok(None) };
@@ -43,11 +86,16 @@ impl Binder<'_> {
         if !s.is_stored || s.is_earlier || s.outer.has_stored_rows {
             return Ok(None);
         }
+        // `peer.service.name` is another column than `service.name`.
+        let is_table = |word: &str| self.tables.borrow().iter().flat_map(Named::words).any(|own| own == word);
         let mut subqueries = s.sources.iter().enumerate().filter(|(_, source)| source.name.is_none());
         let found = subqueries.find_map(|(t, source)| {
             let own = source.alias.as_deref().or(source.own_name());
             let name = own.and_then(|own| whole.strip_prefix(own)?.strip_prefix('.'));
-            let mut bare = name.into_iter().chain([whole]).filter_map(|name| Some(name.split_once('.')?.1));
+            let mut bare = name
+                .into_iter()
+                .chain([whole])
+                .filter_map(|name| Some(name.split_once('.').filter(|(word, _)| is_table(word))?.1));
             let place = |bare: &str| source.columns.iter().position(|c| *c.name == *bare && bare.contains('.'));
             Some((t, bare.find_map(place)?))
         });
@@ -55,9 +103,9 @@ impl Binder<'_> {
     }
 }
 
-/// Gives the columns of a view's query the names that its definition has for them. Beside an alias `s`, `*` calls a column `t.s`; in
+/// Beside an alias `s`, `*` calls a column `t.s`; in
 /// views of earlier builds it is `s`. These also differ in the tables and databases that stand in a name.
-pub fn as_defined(columns: &mut [Output], view: &TableSchema, query: &ast::Query) {
+fn as_defined(columns: &mut [Output], view: &TableSchema, dots: impl FnOnce() -> Dots) {
     for (column, own) in columns.iter_mut().zip(view.columns.iter()) {
         // The numbers of subqueries depend on the build, and on whether the text is a stored one.
         let is_renumbered = own.name.contains(SUBQUERY) && unnumbered(&column.name).eq(unnumbered(&own.name));
@@ -67,16 +115,17 @@ pub fn as_defined(columns: &mut [Output], view: &TableSchema, query: &ast::Query
             column.name = own.name.to_string();
         }
     }
-    let tables = LazyCell::new(|| qualifiers(query));
+    let dots = LazyCell::new(dots);
     for (at, own) in view.columns.iter().enumerate() {
         if columns.iter().any(|c| *c.name == *own.name) {
             continue;
         }
-        let unqualified = |name: &str| unqualified(name, &tables);
+        let unqualified = |name: &str| unqualified(name, &dots.qualifiers);
         let is_it = |name: &str| {
             name.strip_suffix(&*own.name).is_some_and(|table| table.ends_with('.') && unqualified(table).is_empty())
         };
-        let is_unknown = |c: &Output| view.column_named(&c.name).is_none();
+        let is_whole = |name: &str| name.len() > own.name.len() && dots.columns.contains(name);
+        let is_unknown = |c: &Output| view.column_named(&c.name).is_none() && !is_whole(&c.name);
         let is_twice = |c: &Output| columns.iter().filter(|other| other.name == c.name).count() > 1;
         let is_alike = |c: &Output| c.ty == own.ty && unqualified(&c.name) == unqualified(&own.name);
         let in_its_place = columns.get(at).is_some_and(|c| is_alike(c) && (is_unknown(c) || is_twice(c)));
@@ -93,19 +142,6 @@ const SUBQUERY: &str = "_subquery_";
 /// The parts of a column's name around its subqueries.
 fn unnumbered(name: &str) -> impl Iterator<Item = &str> {
     name.split(SUBQUERY).map(|part| part.trim_start_matches(|c: char| c.is_ascii_digit()))
-}
-
-/// The databases, tables and aliases of tables in a query. Other words before a dot belong to a column's own name: `http.method`.
-fn qualifiers(query: &ast::Query) -> BTreeSet<String> {
-    let mut found = BTreeSet::new();
-    each_table(&mut query.clone(), &mut |table| {
-        let mut names = Vec::from_iter(&table.alias);
-        if let ast::TableExprKind::Table(own) = &table.kind {
-            names.extend(own.database.iter().chain([&own.name]));
-        }
-        found.extend(names.into_iter().map(|name| name.value.clone()));
-    });
-    found
 }
 
 /// A column's name without these words where they stand before dots.
@@ -125,8 +161,8 @@ mod tests {
     use olly_types::Type;
     use olly_types::schema::ColumnDef;
 
-    fn query() -> ast::Query {
-        crate::bind::view_query("SELECT * FROM db.t, db.u, db.other AS w").unwrap()
+    fn dots() -> Dots {
+        Dots { qualifiers: ["db", "t", "u", "w"].map(String::from).into(), columns: BTreeSet::new() }
     }
 
     #[test]
@@ -134,7 +170,7 @@ mod tests {
         let defined = ["s", "t.n", "n"].iter().zip(1..).map(|(name, id)| ColumnDef::plain(id, name, Type::String));
         let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
         let mut columns = ["t.s", "t.n"].map(|name| Output { id: 0, name: name.to_string(), ty: Type::String });
-        as_defined(&mut columns, &view, &query());
+        as_defined(&mut columns, &view, dots);
         assert_eq!(columns.map(|c| c.name), ["s", "t.n"]);
     }
 
@@ -145,7 +181,7 @@ mod tests {
         let defined = names.iter().zip(1..).map(|(name, id)| ColumnDef::plain(id, name, Type::String));
         let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
         let mut columns = [1, 2, 3, 4].map(|number| Output { id: 0, name: hidden(number), ty: Type::String });
-        as_defined(&mut columns, &view, &query());
+        as_defined(&mut columns, &view, dots);
         assert_eq!(columns.map(|c| c.name), ["HMAC('md5', a, 'key')".to_string(), hidden(1), hidden(2), hidden(4)]);
     }
 
@@ -156,7 +192,7 @@ mod tests {
         let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
         let output = |name: &str| Output { id: 0, name: name.to_string(), ty: Type::String };
         let mut columns = ["_subquery_1", "_subquery_2", "in(a, _subquery_3)"].map(output);
-        as_defined(&mut columns, &view, &query());
+        as_defined(&mut columns, &view, dots);
         assert_eq!(columns.map(|c| c.name), names);
     }
 
@@ -167,7 +203,7 @@ mod tests {
         let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
         let output = |name: &str| Output { id: 0, name: name.to_string(), ty: Type::String };
         let mut columns = ["k", "k", "f(u.id)", "x", "g(t.a)", "u.a", "u.a"].map(output);
-        as_defined(&mut columns, &view, &query());
+        as_defined(&mut columns, &view, dots);
         assert_eq!(columns.map(|c| c.name), ["k", "w.k", "f(db.u.id)", "x", "g(a)", "db.u.a", "u.a"]);
     }
 }

@@ -170,6 +170,7 @@ impl<'a> Binder<'a> {
         if takes_aliases(t) {
             rename(&mut source, &t.column_aliases)?;
         }
+        self.note_table(&source);
         Ok((plan, source))
     }
 

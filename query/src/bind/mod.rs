@@ -109,7 +109,6 @@ pub(crate) use behind::{query_of, view_query_with};
 pub use call::{as_call_of, call, call_named, cast, coerce, element, elements};
 pub(crate) use case::distinct_elements;
 pub(crate) use created::as_written_now;
-pub use earlier_views::as_defined;
 pub(crate) use files::NamedFile;
 pub(crate) use folded::constant;
 pub use hints::hint;
@@ -193,6 +192,8 @@ pub struct Binder<'a> {
     members: Cell<bool>,
     /// Whether what is bound stands behind another table, a view or IN: the rows of an INSERT are not all of their table there.
     indirect: Cell<bool>,
+    /// All that has been bound in some FROM.
+    tables: RefCell<Vec<earlier_views::Named>>,
     pub(crate) ttl_view: Cell<expiry::TtlView>,
     /// Whether a view was read without the values of its parameters. It has no columns, which is told of those that are named.
     unmade: Cell<bool>,
@@ -254,6 +255,7 @@ impl<'a> Binder<'a> {
             loads: Cell::new(false),
             members: Cell::new(false),
             indirect: Cell::new(false),
+            tables: RefCell::default(),
             ttl_view: Cell::default(),
             unmade: Cell::new(false),
             describes: Cell::new(false),

@@ -3,20 +3,13 @@
 //! It is no alias. As in ClickHouse the name keeps its meaning in FROM and QUALIFY, in lambdas, in what an alias that is named stands
 //! for, and in the replacements themselves.
 
+use super::star::{leaves_out, transformers};
 use super::{Binder, Scope};
 use crate::sql::ast::{self, Transformer};
 use olly_types::Result;
 
 /// Names of columns, each with its expression.
 pub(super) type Replacements<'q> = Vec<(&'q str, &'q ast::Expr)>;
-
-fn transformers(e: &ast::Expr) -> &[Transformer] {
-    match &e.kind {
-        ast::ExprKind::Asterisk(star) => &star.transformers,
-        ast::ExprKind::Columns(matcher) => &matcher.transformers,
-        _ => &[],
-    }
-}
 
 impl Binder<'_> {
     /// What an item of the list replaces, of the columns that it has.
@@ -29,13 +22,13 @@ impl Binder<'_> {
                 // What a function has made is no column.
                 Transformer::ApplyFunction { .. } | Transformer::ApplyLambda(..) => break,
             };
-            let before = transformers(item).iter().take(at).filter(|t| !matches!(t, Transformer::Replace { .. }));
-            let mut columns = Vec::new();
-            self.expand_with(item, Some(&before.cloned().collect::<Vec<_>>()), s, &mut columns)?;
-            let is_there = |name: &str| {
-                columns.iter().any(|c| c.name.strip_suffix(name).is_some_and(|t| t.is_empty() || t.ends_with('.')))
-            };
-            out.extend(items.iter().map(|(e, name)| (name.value.as_str(), e)).filter(|(name, _)| is_there(name)));
+            let columns = self.matches(item, s)?.unwrap_or_default();
+            for (e, name) in items.iter().filter(|(_, name)| columns.iter().any(|(own, _)| *own == name.value)) {
+                let gone = transformers(item).iter().take(at).map(|before| leaves_out(before, &name.value));
+                if !gone.collect::<Result<Vec<_>>>()?.contains(&true) {
+                    out.push((name.value.as_str(), e));
+                }
+            }
         }
         Ok(out)
     }

@@ -20,52 +20,11 @@ pub(crate) struct Item {
 impl<'a> Binder<'a> {
     /// Whether an expression stands for several columns; if so, they are appended.
     pub(crate) fn expand<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>, out: &mut Vec<Item>) -> Result<bool> {
-        self.expand_with(e, None, s, out)
-    }
-
-    /// The same with other transformers than its own, where there are some.
-    pub(super) fn expand_with<'q>(
-        &self,
-        e: &ast::Expr,
-        transformers: Option<&[ast::Transformer]>,
-        s: &mut Scope<'q>,
-        out: &mut Vec<Item>,
-    ) -> Result<bool> {
+        if let Some(items) = self.matches(e, s)? {
+            self.transformed(items, transformers(e), s, out)?;
+            return Ok(true);
+        }
         match &e.kind {
-            ast::ExprKind::Asterisk(star) => {
-                let transformers = transformers.unwrap_or(&star.transformers);
-                if s.sources.is_empty() {
-                    return Err(Error::new(
-                        Code::UnknownIdentifier,
-                        "Unqualified matcher * cannot be resolved: there are no tables",
-                    ));
-                }
-                // A tuple or a Nested comes before a table of its name.
-                if let Some(elements) = self.elements(&star.qualifier, s)? {
-                    self.transformed(elements, transformers, s, out)?;
-                    return Ok(true);
-                }
-                let places = self.places(&star.qualifier, s, false)?;
-                let items = self.matched(places, !star.qualifier.is_empty(), s)?;
-                self.transformed(items, transformers, s, out)?;
-                Ok(true)
-            }
-            ast::ExprKind::Columns(m) => {
-                let items = match &m.pattern {
-                    ast::ColumnsPattern::Regex(re) => {
-                        let re = regex(re)?;
-                        self.picked_columns(&m.qualifier, &|name| re.is_match(name.as_bytes()), s)?
-                    }
-                    ast::ColumnsPattern::List(list) if m.qualifier.is_empty() => self.listed_columns(list, s)?,
-                    // Behind a table's name the list is a pattern too: it gives no order, and may name what is not there.
-                    ast::ColumnsPattern::List(list) => {
-                        let names: HashSet<String> = list.iter().map(crate::sql::column_name).collect();
-                        self.picked_columns(&m.qualifier, &|name| names.contains(name), s)?
-                    }
-                };
-                self.transformed(items, transformers.unwrap_or(&m.transformers), s, out)?;
-                Ok(true)
-            }
             ast::ExprKind::Function(f) if f.name == "untuple" && f.args.len() == 1 && f.parameters.is_none() => {
                 let tuple = self.expr(&f.args[0], s)?;
                 let Type::Tuple(elements) = tuple.ty.base().clone() else {
@@ -91,6 +50,35 @@ impl<'a> Binder<'a> {
             }
             _ => Ok(false),
         }
+    }
+
+    /// What `*` or COLUMNS finds before its transformers, each column with the name that it has in its table. None for other expressions.
+    pub(super) fn matches<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Option<Vec<(String, Item)>>> {
+        let items = match &e.kind {
+            ast::ExprKind::Asterisk(_) if s.sources.is_empty() => {
+                let text = "Unqualified matcher * cannot be resolved: there are no tables";
+                return Err(Error::new(Code::UnknownIdentifier, text));
+            }
+            // A tuple or a Nested comes before a table of its name.
+            ast::ExprKind::Asterisk(star) => match self.elements(&star.qualifier, s)? {
+                Some(elements) => elements,
+                None => self.matched(self.places(&star.qualifier, s, false)?, !star.qualifier.is_empty(), s)?,
+            },
+            ast::ExprKind::Columns(m) => match &m.pattern {
+                ast::ColumnsPattern::Regex(re) => {
+                    let re = regex(re)?;
+                    self.picked_columns(&m.qualifier, &|name| re.is_match(name.as_bytes()), s)?
+                }
+                ast::ColumnsPattern::List(list) if m.qualifier.is_empty() => self.listed_columns(list, s)?,
+                // Behind a table's name the list is a pattern too: it gives no order, and may name what is not there.
+                ast::ColumnsPattern::List(list) => {
+                    let names: HashSet<String> = list.iter().map(crate::sql::column_name).collect();
+                    self.picked_columns(&m.qualifier, &|name| names.contains(name), s)?
+                }
+            },
+            _ => return Ok(None),
+        };
+        Ok(Some(items))
     }
 
     /// An argument of a call; `*`, `t.*`, COLUMNS(…) and untuple(…) are all that they stand for.
@@ -364,14 +352,7 @@ impl<'a> Binder<'a> {
             let (mut written, mut renamed) = (None, false);
             for t in transformers {
                 match t {
-                    ast::Transformer::Except { columns, .. } if column && columns.iter().any(|c| c.value == name) => {
-                        continue 'items;
-                    }
-                    ast::Transformer::ExceptRegex { pattern }
-                        if column && regex(pattern)?.is_match(name.as_bytes()) =>
-                    {
-                        continue 'items;
-                    }
+                    _ if column && leaves_out(t, &name)? => continue 'items,
                     ast::Transformer::Replace { items, .. } if column => {
                         if let Some((e, _)) = items.iter().find(|(_, n)| n.value == name) {
                             item.expr = s.unreplaced(|s| self.expr(e, s))?;
@@ -436,6 +417,24 @@ impl<'a> Binder<'a> {
             None => name.to_string(),
         }
     }
+}
+
+/// Those behind `*` or COLUMNS.
+pub(super) fn transformers(e: &ast::Expr) -> &[ast::Transformer] {
+    match &e.kind {
+        ast::ExprKind::Asterisk(star) => &star.transformers,
+        ast::ExprKind::Columns(matcher) => &matcher.transformers,
+        _ => &[],
+    }
+}
+
+/// Whether it is an EXCEPT of this column.
+pub(super) fn leaves_out(transformer: &ast::Transformer, column: &str) -> Result<bool> {
+    Ok(match transformer {
+        ast::Transformer::Except { columns, .. } => columns.iter().any(|c| c.value == column),
+        ast::Transformer::ExceptRegex { pattern } => regex(pattern)?.is_match(column.as_bytes()),
+        _ => false,
+    })
 }
 
 /// ClickHouse means the elements of the value, and stored views mean the columns of the table.

@@ -7,7 +7,7 @@ use crate::bind::table::{find_table, system_schema};
 use crate::bind::{TABLE_FUNCTIONS, view_query_with};
 use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
-use crate::sql::rewrite::{each_part, map_set_operators};
+use crate::sql::rewrite::{each_part, is_current_database, map_set_operators, qualify_part};
 use crate::sql::{ParseOptions, ast};
 use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, Engine, TableSchema, ViewDef};
@@ -141,6 +141,35 @@ fn remote_arguments(env: &Arc<QueryEnv>, args: &[ast::Expr]) -> Vec<ast::Expr> {
     settled(env, &args, 3)
 }
 
+/// Writes down the databases that a table function means, so that it reads the same for every reader.
+fn settle_call(env: &Arc<QueryEnv>, call: &mut ast::FunctionCall) {
+    match call.name.as_str() {
+        "merge" => {
+            if call.args.len() == 1 {
+                call.args.insert(0, ast::Expr::bare(ast::ExprKind::Literal(ast::Literal::String(Vec::new()))));
+            }
+            call.args = merge_arguments(env, &call.args);
+        }
+        "loop" if call.args.len() == 2 => call.args = settled(env, &call.args, 2),
+        "view" => {
+            let is_table = |name: &str| env.shared.catalog.table(&env.database, name).is_some();
+            call.args.iter_mut().for_each(|query| qualify_part(query, &env.database, &is_table));
+        }
+        name if name.eq_ignore_ascii_case("format") => call.args = settled(env, &call.args, call.args.len()),
+        name if REMOTE.contains(&name) => call.args = remote_arguments(env, &call.args),
+        _ => {}
+    }
+    // Of a function that is given to another ClickHouse, too, writes down only this: the rest goes by the reader.
+    for arg in &mut call.args {
+        if let ast::ExprKind::Function(inner) = &mut arg.kind
+            && inner.args.first().is_some_and(is_current_database)
+            && matches!(inner.name.as_str(), "merge" | "loop")
+        {
+            settle_call(env, inner);
+        }
+    }
+}
+
 /// The table functions that ClickHouse makes a Distributed table of.
 const REMOTE: [&str; 3] = ["remote", "cluster", "clusterAllReplicas"];
 
@@ -159,15 +188,8 @@ pub(super) fn of_function(
     database: &str,
 ) -> Result<TableSchema> {
     let (mut call, mut target) = (f.clone(), None);
-    if call.name == "merge" {
-        if call.args.len() == 1 {
-            call.args.insert(0, ast::Expr::bare(ast::ExprKind::Literal(ast::Literal::String(Vec::new()))));
-        }
-        call.args = merge_arguments(env, &call.args);
-    } else if call.name.eq_ignore_ascii_case("format") {
-        call.args = settled(env, &call.args, call.args.len());
-    } else if REMOTE.contains(&call.name.as_str()) {
-        call.args = remote_arguments(env, &call.args);
+    settle_call(env, &mut call);
+    if REMOTE.contains(&call.name.as_str()) {
         // It takes rows where INSERT INTO FUNCTION does.
         let written = tried(with_binder(env, |b| b.written_by(&call)))?;
         let table = written.and_then(|t| env.shared.catalog.table(&t.database?.value, &t.name.value));

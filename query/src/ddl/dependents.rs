@@ -205,7 +205,7 @@ fn named(database: &str, name: &str) -> TableRef {
 fn read_by(text: &str) -> Vec<TableRef> {
     let Ok(mut query) = view_query(text) else { return Vec::new() };
     let mut found = Vec::new();
-    each_table(&mut query, &mut |table| match &table.kind {
+    each_table(&mut query, &mut |table| match table {
         // One without a database is a name that WITH gives.
         TableExprKind::Table(t) => found.extend(t.database.as_ref().map(|d| named(&d.value, &t.name.value))),
         TableExprKind::Function(call) => found.extend(looked_into(call, SHARED_DATABASE)),

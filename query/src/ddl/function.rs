@@ -213,8 +213,10 @@ pub(super) fn inlined_table(env: &Arc<QueryEnv>, table: &ast::CreateTable) -> Re
             each_part(default, &mut |part| settle_name(env, part));
         }
     }
-    if let ast::CreateSource::Query { query, .. } = &mut table.source {
-        inline_in_query(env, query)?;
+    match &mut table.source {
+        ast::CreateSource::Query { query, .. } => inline_in_query(env, query)?,
+        ast::CreateSource::Function(call) => inline(env, &mut call.args)?,
+        _ => {}
     }
     let s = &mut table.storage;
     super::table_settings::give_values(env, &mut s.settings)?;

@@ -182,7 +182,7 @@ pub(crate) fn identifies_rows(t: &TableSchema, column: &ColumnDef) -> bool {
 /// Whether a MATERIALIZED column reads it, itself or through an ALIAS.
 pub(super) fn is_materialized_from(t: &TableSchema, column: &ColumnDef) -> bool {
     let mut made = t.columns.iter().filter(|c| c.default_kind == DefaultKind::Materialized && !c.hidden);
-    made.any(|c| c.default.as_deref().is_some_and(|text| reads(text, &column.name)))
+    made.any(|c| c.default.as_deref().is_some_and(|text| reads_column(&t.columns, text, column)))
         || !crate::bind::changed::made_of(t, std::iter::once(column.id)).is_empty()
 }
 

@@ -32,7 +32,7 @@ pub fn cacheable(env: &QueryEnv, query: &Query) -> Result<()> {
         refused("non-deterministic function", "query_cache_nondeterministic_function_handling", code)?;
     }
     each_table(&mut query, &mut |table| {
-        if let TableExprKind::Table(name) = &table.kind {
+        if let TableExprKind::Table(name) = table {
             let database = name.database.as_ref().map_or(&*env.database, |d| d.value.as_str());
             of_system |= database == "system" || database.eq_ignore_ascii_case("information_schema");
         }

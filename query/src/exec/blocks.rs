@@ -49,6 +49,22 @@ impl WholeBatches {
     }
 }
 
+/// Whether such a function is given groups as they are made. Threads would share even a few, which are one block in ClickHouse.
+pub(super) fn are_of_groups(plan: &Plan) -> bool {
+    fn gives_groups(plan: &Plan) -> bool {
+        match plan {
+            Plan::Project { input, .. } | Plan::Extend { input, .. } | Plan::Filter { input, .. } => {
+                gives_groups(input)
+            }
+            other => matches!(other, Plan::Aggregate { keys, .. } if !keys.is_empty()),
+        }
+    }
+    fn has_one(plan: &Plan) -> bool {
+        plan.any_expr(&mut |e| e.depends_on_block())
+    }
+    has_one(plan) && plan.any(|own| gives_groups(own) && has_one(own))
+}
+
 /// Whether the value of one of these depends on where a batch begins or ends.
 pub(super) fn depend_on_block(exprs: &[Arc<dyn PhysicalExpr>]) -> bool {
     exprs.iter().any(|e| has_part(e, Expr::depends_on_block))

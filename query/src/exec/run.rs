@@ -133,6 +133,8 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
         if WholeBatches::are_needed(plan) {
             config.set_extension(Arc::new(WholeBatches));
         }
+    } else if super::blocks::are_of_groups(plan) {
+        config = config.with_target_partitions(1);
     }
     if let Some(rows) = rows_of(plan.width()) {
         config = config.with_batch_size(env.settings.batch_rows().min(rows));

@@ -287,8 +287,9 @@ impl TableProvider for ScanTable {
         let numbered = Numbered::of(&mut request);
         let schema = numbered.below(&whole);
         let single = state.config().target_partitions() == 1;
+        // The binder tells a row's part by its number in this order.
         let merged = match &request.schema {
-            Some(table) if single => Merged::of(&self.env.0, &Arc::clone(table), &mut request),
+            Some(table) if single || numbered.is_wanted() => Merged::of(&self.env.0, &Arc::clone(table), &mut request),
             _ => None,
         };
         let plan = self.snapshot.0.plan(&request).map_err(to_df)?;

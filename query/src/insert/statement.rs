@@ -38,7 +38,7 @@ pub fn target_columns(schema: &TableSchema, columns: &InsertColumns) -> Result<V
                 let stored = |c: &&ColumnDef| !c.hidden && c.default_kind != DefaultKind::Alias;
                 let named = |name: &str| schema.columns.iter().filter(stored).find(|c| *c.name == *name);
                 let bare = without_table(schema, &n.value).filter(|_| !n.quoted);
-                let Some(def) = named(&n.value).or_else(|| bare.and_then(named)) else {
+                let Some(def) = bare.and_then(named).or_else(|| named(&n.value)) else {
                     let known = all().map(|c| &*c.name);
                     let near = olly_types::near::column_hint(&n.value, known);
                     let text = format!("No such column {} in table {}.{}{near}", n.value, schema.database, schema.name);

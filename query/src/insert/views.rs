@@ -485,9 +485,9 @@ fn section_of(
     env.context.clone_from(&of_insert.context);
     env.change_settings(query.settings())?;
     let env = Arc::new(env);
-    let (mut bound, place) = with_binder(&env, |b| Ok((b.query(&query, &Rc::default())?, b.fresh())))?;
+    let (mut bound, place) =
+        with_binder(&env, |b| Ok((b.as_defined(view, || b.query(&query, &Rc::default()))?, b.fresh())))?;
     super::block_order::keep(&env, &mut bound.plan, place)?;
-    crate::bind::as_defined(&mut bound.columns, view, &query);
     let (mut block, _held) = run::whole(&env, bound)?;
     let found = block.rows;
     if found == 0 {

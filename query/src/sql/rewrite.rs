@@ -125,7 +125,7 @@ pub fn each_part(e: &mut Expr, then: &mut dyn FnMut(&mut Expr)) {
 }
 
 /// Calls `then` on all that a query and its subqueries have in FROM and JOIN.
-pub fn each_table(query: &mut Query, then: &mut dyn FnMut(&TableExpr)) {
+pub fn each_table(query: &mut Query, then: &mut dyn FnMut(&TableExprKind)) {
     Walk { on_table: Some(then), ..Walk::new(&mut |_| {}) }.query(query);
 }
 
@@ -161,7 +161,7 @@ struct Walk<'a> {
     database: Option<&'a str>,
     is_table: &'a dyn Fn(&str) -> bool,
     then: &'a mut dyn FnMut(&mut Expr),
-    on_table: Option<&'a mut dyn FnMut(&TableExpr)>,
+    on_table: Option<&'a mut dyn FnMut(&TableExprKind)>,
     operator: &'a dyn Fn(SetOperator) -> SetOperator,
     /// Names that mean queries where we are, and those that mean expressions.
     ctes: Vec<String>,
@@ -264,7 +264,7 @@ impl<'a> Walk<'a> {
 
     fn table(&mut self, t: &mut TableExpr) {
         if let Some(then) = &mut self.on_table {
-            then(t);
+            then(&t.kind);
         }
         match &mut t.kind {
             TableExprKind::Table(name) => self.name(name),
