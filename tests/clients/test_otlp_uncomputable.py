@@ -141,6 +141,20 @@ def test_a_view_with_too_many_partitions_is_no_overload(own, service):
     assert status == 400 and b"Too many partitions" in answer, answer
 
 
+def test_no_alter_takes_a_column_from_under_a_view(own, service):
+    server = own().start()
+    for sql in ("ALTER TABLE otel_logs ADD COLUMN method String MATERIALIZED LogAttributes['method']", "CREATE TABLE teams (team String) ENGINE = Memory",
+                "CREATE MATERIALIZED VIEW v ENGINE = MergeTree ORDER BY () AS SELECT method FROM otel_logs WHERE Body NOT IN (SELECT team FROM teams)"):
+        server.query(sql)
+    with pytest.raises(QueryError, match="Code: 524.*default.v needs the columns"):
+        server.query("ALTER TABLE otel_logs RENAME COLUMN method TO verb")
+    # That of another table may go: the sender keeps its rows until it is back.
+    request = logs(service, time.time_ns()).SerializeToString()
+    for change, status in (("team TO name", 503), ("name TO team", 200)):
+        server.query(f"ALTER TABLE teams RENAME COLUMN {change}")
+        assert post(server, "/v1/logs", request)[0] == status
+
+
 def test_a_record_is_too_large_by_what_would_be_stored(own, service):
     server = own().start()
     request = logs(service, *[time.time_ns()] * 2)

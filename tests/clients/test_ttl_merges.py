@@ -220,12 +220,26 @@ def test_such_rows_store_each_column_that_they_can_before_its_source_is_taken(no
     node.query(f"CREATE TABLE t (k UInt32, t DateTime, a String TTL t + 1, b String TTL t + 2) ENGINE = {engine} ORDER BY k {SOON}")
     node.query("SYSTEM STOP TTL MERGES t")
     node.query("INSERT INTO t SELECT number, '2020-01-01', 'aaa', 'bbb' FROM numbers(900)")
-    added = "ADD COLUMN ua String DEFAULT upper(a), ADD COLUMN fails UInt8 DEFAULT throwIf(a != ''), ADD COLUMN ub String DEFAULT upper(b)"
+    added = ("ADD COLUMN ua String DEFAULT upper(a), ADD COLUMN fails UInt8 DEFAULT throwIf(a != ''), ADD COLUMN ub String DEFAULT upper(b), "
+             "ADD COLUMN drawn UInt64 DEFAULT rand64() + length(a), ADD COLUMN copy UInt64 DEFAULT drawn FIRST")
+    for change in ("DETACH PARTITION tuple()", added, "ATTACH PARTITION tuple()", "RENAME COLUMN b TO c"):
+        node.query(f"ALTER TABLE t {change}")
+    node.query("SYSTEM START TTL MERGES t")
+    until(lambda: node.query("SELECT DISTINCT ua, ub, a, c, copy = drawn FROM t") == "AAA\tBBB\t\t\t1\n", what="the stored columns")
+    assert failures(node) == 0 and any("cannot store a column" in line and "fails" in line for line in node.log)
+
+
+def test_values_wait_for_older_rows_that_meet_a_limit(node):
+    node.query(f"CREATE TABLE t (k UInt32, t DateTime, a String TTL t + 1) ENGINE = MergeTree ORDER BY k {SOON}")
+    node.query("SYSTEM STOP TTL MERGES t")
+    node.query("INSERT INTO t SELECT number, '2020-01-01', 'aaa' FROM numbers(900)")
+    added = "ADD COLUMN slow UInt64 DEFAULT length(a) + sleepEachRow(1), ADD COLUMN ua String DEFAULT upper(a)"
     for change in ("DETACH PARTITION tuple()", added, "ATTACH PARTITION tuple()"):
         node.query(f"ALTER TABLE t {change}")
     node.query("SYSTEM START TTL MERGES t")
-    until(lambda: node.query("SELECT DISTINCT ua, ub, a, b FROM t") == "AAA\tBBB\t\t\n", what="the stored columns")
-    assert failures(node) == 0 and any("cannot store a column" in line and "fails" in line for line in node.log)
+    until(lambda: failures(node) > 0, what="a TTL merge that fails")
+    node.query("ALTER TABLE t DROP COLUMN slow")
+    until(lambda: node.query("SELECT DISTINCT ua, a FROM t") == "AAA\t\n", what="the stored column")
 
 
 def test_older_rows_store_nothing_of_a_value_that_is_only_hidden_nor_of_a_default_that_fails(node):

@@ -145,7 +145,7 @@ impl<'a> Binder<'a> {
                     }
                 }
                 let bind = || self.for_shard(shard, || self.indirectly(|| self.query(&query, &Rc::default())));
-                let mut bound = self.as_defined(schema, bind)?;
+                let mut bound = self.query_of_view(schema, bind)?;
                 self.last.set(is_unseen);
                 if engine == Engine::GenerateRandom {
                     super::table_function::drop_list(&mut bound);

@@ -10,13 +10,13 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// What a table, subquery or query of WITH is called in FROM.
-pub(super) struct Named {
+pub(super) struct NamesOfTable {
     alias: Option<String>,
     cte: Option<String>,
     table: Option<(Arc<str>, Arc<str>)>,
 }
 
-impl Named {
+impl NamesOfTable {
     fn words(&self) -> impl Iterator<Item = &str> {
         let stored = self.table.iter().flat_map(|(database, name)| [&**database, &**name]);
         self.alias.iter().chain(&self.cte).map(String::as_str).chain(stored)
@@ -24,7 +24,7 @@ impl Named {
 }
 
 /// Tells the dots that the binder has put into the names of a query's columns from those that tables have there: `http.method`.
-struct Dots {
+struct NamesInQuery {
     /// The databases, tables and aliases of tables in the query.
     qualifiers: BTreeSet<String>,
     /// The columns of these tables.
@@ -33,12 +33,12 @@ struct Dots {
 
 impl Binder<'_> {
     pub(super) fn note_table(&self, source: &Source) {
-        let named = Named { alias: source.alias.clone(), cte: source.cte.clone(), table: source.name.clone() };
+        let named = NamesOfTable { alias: source.alias.clone(), cte: source.cte.clone(), table: source.name.clone() };
         self.tables.borrow_mut().push(named);
     }
 
-    /// Binds the query of a view, and gives its columns the names that the definition has for them.
-    pub(crate) fn as_defined(&self, view: &TableSchema, bind: impl FnOnce() -> Result<Bound>) -> Result<Bound> {
+    /// Binds the query of a view, with its columns called [`as_defined`].
+    pub(crate) fn query_of_view(&self, view: &TableSchema, bind: impl FnOnce() -> Result<Bound>) -> Result<Bound> {
         let before = self.tables.borrow().len();
         let mut bound = bind()?;
         as_defined(&mut bound.columns, view, || {
@@ -46,8 +46,8 @@ impl Binder<'_> {
             let own = || all.iter().skip(before);
             let stored =
                 own().filter_map(|t| t.table.as_ref().and_then(|(db, name)| self.env.shared.catalog.table(db, name)));
-            Dots {
-                qualifiers: own().flat_map(Named::words).map(str::to_string).collect(),
+            NamesInQuery {
+                qualifiers: own().flat_map(NamesOfTable::words).map(str::to_string).collect(),
                 columns: stored.flat_map(|t| t.declared().map(|c| Arc::clone(&c.name)).collect::<Vec<_>>()).collect(),
             }
         });
@@ -87,7 +87,7 @@ impl Binder<'_> {
             return Ok(None);
         }
         // `peer.service.name` is another column than `service.name`.
-        let is_table = |word: &str| self.tables.borrow().iter().flat_map(Named::words).any(|own| own == word);
+        let is_table = |word: &str| self.tables.borrow().iter().flat_map(NamesOfTable::words).any(|own| own == word);
         let mut subqueries = s.sources.iter().enumerate().filter(|(_, source)| source.name.is_none());
         let found = subqueries.find_map(|(t, source)| {
             let own = source.alias.as_deref().or(source.own_name());
@@ -103,9 +103,9 @@ impl Binder<'_> {
     }
 }
 
-/// Beside an alias `s`, `*` calls a column `t.s`; in
+/// Gives the columns of a view's query the names that its definition has for them. Beside an alias `s`, `*` calls a column `t.s`; in
 /// views of earlier builds it is `s`. These also differ in the tables and databases that stand in a name.
-fn as_defined(columns: &mut [Output], view: &TableSchema, dots: impl FnOnce() -> Dots) {
+fn as_defined(columns: &mut [Output], view: &TableSchema, known: impl FnOnce() -> NamesInQuery) {
     for (column, own) in columns.iter_mut().zip(view.columns.iter()) {
         // The numbers of subqueries depend on the build, and on whether the text is a stored one.
         let is_renumbered = own.name.contains(SUBQUERY) && unnumbered(&column.name).eq(unnumbered(&own.name));
@@ -115,19 +115,19 @@ fn as_defined(columns: &mut [Output], view: &TableSchema, dots: impl FnOnce() ->
             column.name = own.name.to_string();
         }
     }
-    let dots = LazyCell::new(dots);
+    let known = LazyCell::new(known);
     for (at, own) in view.columns.iter().enumerate() {
         if columns.iter().any(|c| *c.name == *own.name) {
             continue;
         }
-        let unqualified = |name: &str| unqualified(name, &dots.qualifiers);
+        let bare = |name: &str| unqualified(name, &known.qualifiers);
         let is_it = |name: &str| {
-            name.strip_suffix(&*own.name).is_some_and(|table| table.ends_with('.') && unqualified(table).is_empty())
+            name.strip_suffix(&*own.name).is_some_and(|table| table.ends_with('.') && bare(table).is_empty())
         };
-        let is_whole = |name: &str| name.len() > own.name.len() && dots.columns.contains(name);
+        let is_whole = |name: &str| name.len() > own.name.len() && known.columns.contains(name);
         let is_unknown = |c: &Output| view.column_named(&c.name).is_none() && !is_whole(&c.name);
         let is_twice = |c: &Output| columns.iter().filter(|other| other.name == c.name).count() > 1;
-        let is_alike = |c: &Output| c.ty == own.ty && unqualified(&c.name) == unqualified(&own.name);
+        let is_alike = |c: &Output| c.ty == own.ty && bare(&c.name) == bare(&own.name);
         let in_its_place = columns.get(at).is_some_and(|c| is_alike(c) && (is_unknown(c) || is_twice(c)));
         let found = columns.iter().position(|c| is_it(&c.name) && is_unknown(c)).or(in_its_place.then_some(at));
         if let Some(column) = found.and_then(|at| columns.get_mut(at)) {
@@ -161,8 +161,8 @@ mod tests {
     use olly_types::Type;
     use olly_types::schema::ColumnDef;
 
-    fn dots() -> Dots {
-        Dots { qualifiers: ["db", "t", "u", "w"].map(String::from).into(), columns: BTreeSet::new() }
+    fn known() -> NamesInQuery {
+        NamesInQuery { qualifiers: ["db", "t", "u", "w"].map(String::from).into(), columns: BTreeSet::new() }
     }
 
     #[test]
@@ -170,7 +170,7 @@ mod tests {
         let defined = ["s", "t.n", "n"].iter().zip(1..).map(|(name, id)| ColumnDef::plain(id, name, Type::String));
         let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
         let mut columns = ["t.s", "t.n"].map(|name| Output { id: 0, name: name.to_string(), ty: Type::String });
-        as_defined(&mut columns, &view, dots);
+        as_defined(&mut columns, &view, known);
         assert_eq!(columns.map(|c| c.name), ["s", "t.n"]);
     }
 
@@ -181,7 +181,7 @@ mod tests {
         let defined = names.iter().zip(1..).map(|(name, id)| ColumnDef::plain(id, name, Type::String));
         let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
         let mut columns = [1, 2, 3, 4].map(|number| Output { id: 0, name: hidden(number), ty: Type::String });
-        as_defined(&mut columns, &view, dots);
+        as_defined(&mut columns, &view, known);
         assert_eq!(columns.map(|c| c.name), ["HMAC('md5', a, 'key')".to_string(), hidden(1), hidden(2), hidden(4)]);
     }
 
@@ -192,7 +192,7 @@ mod tests {
         let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
         let output = |name: &str| Output { id: 0, name: name.to_string(), ty: Type::String };
         let mut columns = ["_subquery_1", "_subquery_2", "in(a, _subquery_3)"].map(output);
-        as_defined(&mut columns, &view, dots);
+        as_defined(&mut columns, &view, known);
         assert_eq!(columns.map(|c| c.name), names);
     }
 
@@ -203,7 +203,7 @@ mod tests {
         let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
         let output = |name: &str| Output { id: 0, name: name.to_string(), ty: Type::String };
         let mut columns = ["k", "k", "f(u.id)", "x", "g(t.a)", "u.a", "u.a"].map(output);
-        as_defined(&mut columns, &view, dots);
+        as_defined(&mut columns, &view, known);
         assert_eq!(columns.map(|c| c.name), ["k", "w.k", "f(db.u.id)", "x", "g(a)", "db.u.a", "u.a"]);
     }
 }

@@ -68,18 +68,16 @@ impl Binder<'_> {
 
     /// Two of the conditions by which fewer pairs of rows are looked at than all, opposite ones if there are such; else none.
     pub(super) fn range(&self, conditions: &[Expr], left: &[usize], right: &[usize]) -> Result<Vec<Inequality<Expr>>> {
-        let (mut found, mut guarded) = (Vec::<Inequality<Expr>>::new(), Vec::new());
+        let (mut found, mut guarded) = (Vec::new(), Vec::new());
         for e in conditions.iter().flat_map(|e| e.operands("and")) {
             // Its sides are computed of all rows, also of those that an earlier condition keeps from it.
-            let is_safe = |side: &Expr| {
-                let is_computed =
-                    || found.iter().flat_map(|own| [&own.left, &own.right]).any(|own| own.key() == side.key());
-                !may_fail(side) || is_computed() || !side.columns().iter().any(|c| guarded.contains(c))
-            };
-            let own =
-                inequality(e, left, right).filter(|own| e.deterministic() && is_safe(&own.left) && is_safe(&own.right));
-            found.extend(own.filter(|own| keep_order(&own.left.ty, &own.right.ty)));
-            guarded.extend(e.columns());
+            let is_safe = |side: &Expr| !may_fail(side) || !side.columns().iter().any(|c| guarded.contains(c));
+            match inequality(e, left, right) {
+                Some(own) if e.deterministic() && is_safe(&own.left) && is_safe(&own.right) => {
+                    found.extend(keep_order(&own.left.ty, &own.right.ty).then_some(own));
+                }
+                _ => guarded.extend(e.columns()),
+            }
         }
         let [first, others @ ..] = found.as_slice() else { return Ok(Vec::new()) };
         let opposite = others.iter().find(|own| own.order.is_less() != first.order.is_less());

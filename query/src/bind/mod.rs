@@ -193,7 +193,7 @@ pub struct Binder<'a> {
     /// Whether what is bound stands behind another table, a view or IN: the rows of an INSERT are not all of their table there.
     indirect: Cell<bool>,
     /// All that has been bound in some FROM.
-    tables: RefCell<Vec<earlier_views::Named>>,
+    tables: RefCell<Vec<earlier_views::NamesOfTable>>,
     pub(crate) ttl_view: Cell<expiry::TtlView>,
     /// Whether a view was read without the values of its parameters. It has no columns, which is told of those that are named.
     unmade: Cell<bool>,

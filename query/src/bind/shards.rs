@@ -293,7 +293,7 @@ impl Binder<'_> {
     /// A table of a Merge table in the stored columns that this declares, and the virtual ones that are handed on: with `places`.
     fn as_declared(&self, (plan, mut own): Part, merge: &TableSchema, places: &[&str]) -> Result<Part> {
         let mut all = Vec::new();
-        for c in merge.stored_columns() {
+        for c in merge.declared_stored() {
             let ty = self.env.context.stored_type(&c.ty);
             let value = match own.iter().find(|(name, ..)| *name == c.name) {
                 Some((_, e, _)) => cast(e.clone(), &ty, &self.env.context)?,
@@ -302,7 +302,7 @@ impl Binder<'_> {
             // CAST keeps the zone that a time has.
             all.push((Arc::clone(&c.name), super::coerce(value, &ty, &self.env.context)?, true));
         }
-        own.retain(|(name, ..)| merge.stored_columns().all(|c| c.name != *name));
+        own.retain(|(name, ..)| merge.declared_stored().all(|c| c.name != *name));
         all.extend(own.into_iter().filter(|(name, ..)| is_of_table(name) || places.contains(&&**name)));
         Ok((plan, all))
     }

@@ -88,9 +88,16 @@ fn of_one_kind(env: &Arc<QueryEnv>, table: &TableSchema, commands: &[&AlterComma
         let done = "The column has its new type, but what its NULLs became is not stored, and no new TTL is applied: MATERIALIZE COLUMN and MATERIALIZE TTL do that";
         older_rows::store_for_alter(env, &after, is_drawn).map_err(|e| super::not_again(done, e))?;
     }
+    // A RENAME changes the texts of defaults, and not what they give.
+    let is_modified = |c: &ColumnDef| {
+        commands
+            .iter()
+            .any(|own| matches!(own, AlterCommand::ModifyColumn { column, .. } if column.name.value == *c.name))
+    };
     let is_exposed = |t: &TableSchema, c: &ColumnDef| {
+        let is_another = |old: &ColumnDef| old.default != c.default && is_modified(c);
         older_rows::would_expire(t, c)
-            && before.column(c.id).is_none_or(|old| old.default != c.default || !older_rows::would_expire(&before, old))
+            && before.column(c.id).is_none_or(|old| is_another(old) || !older_rows::would_expire(&before, old))
     };
     if stores && after.columns.iter().any(|c| is_exposed(&after, c)) {
         let done = "The table has the new column or default, but older rows do not store it, and lose it when what it is computed of expires: MATERIALIZE COLUMN stores it";
@@ -262,6 +269,7 @@ fn define(env: &Arc<QueryEnv>, found: &TableSchema, commands: &[&AlterCommand]) 
                 dependents::unread_by_views(env, &table, &next, &column.value)?;
             }
         }
+        dependents::keeps_views_of_otlp(env, &table, &next)?;
         let changed = changed_columns(&table, &next);
         guards::indexed_columns(&table, &next, &changed)?;
         let following = super::replica::following(env, &table.table_ref(), &next);

@@ -224,6 +224,7 @@ pub(super) fn definition(
             if c.storage.engine.is_some() && !schema.projections.is_empty() {
                 super::guards::new_projection(&schema)?;
             }
+            super::readers::names_differ(&schema, other.engine.is_merge_tree().then_some(&*other))?;
             for c in &mut schema.columns {
                 c.role = other.column_or_key_named(&c.name).filter(|o| o.ty == c.ty).and_then(|o| o.role);
             }

@@ -151,15 +151,13 @@ fn settle_call(env: &Arc<QueryEnv>, call: &mut ast::FunctionCall) {
             call.args = merge_arguments(env, &call.args);
         }
         "loop" if call.args.len() == 2 => call.args = settled(env, &call.args, 2),
-        "view" => {
-            let is_table = |name: &str| env.shared.catalog.table(&env.database, name).is_some();
-            call.args.iter_mut().for_each(|query| qualify_part(query, &env.database, &is_table));
-        }
+        // A name behind IN stays: it may be a column's.
+        "view" => call.args.iter_mut().for_each(|query| qualify_part(query, &env.database, &|_| false)),
         name if name.eq_ignore_ascii_case("format") => call.args = settled(env, &call.args, call.args.len()),
         name if REMOTE.contains(&name) => call.args = remote_arguments(env, &call.args),
         _ => {}
     }
-    // Of a function that is given to another ClickHouse, too, writes down only this: the rest goes by the reader.
+    // Inside of a nested function only `currentDatabase()` is written down. As in ClickHouse, the rest goes by the reader.
     for arg in &mut call.args {
         if let ast::ExprKind::Function(inner) = &mut arg.kind
             && inner.args.first().is_some_and(is_current_database)

@@ -10,7 +10,7 @@ use crate::sql::ast::{Expr, ExprKind, FunctionCall, Literal, TableExprKind};
 use crate::sql::expression_of;
 use crate::sql::rewrite::{columns_read, each_expression, each_table, first_table, is_membership, is_within};
 use crate::sql::walk::for_each_child;
-use olly_types::catalog::SHARED_DATABASE;
+use olly_types::catalog::{SHARED_DATABASE, is_shared_table};
 use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableRef, TableSchema};
 use olly_types::{Code, Error, Result, TableId};
@@ -95,6 +95,25 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
         if misses {
             let text =
                 format!("Trying to ALTER DROP column {column} which is referenced by materialized view ['{}']", v.name);
+            return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
+        }
+    }
+    Ok(())
+}
+
+/// 524 for a definition of a table that OTLP fills under which one of its materialized views has no meaning. Those of other tables may
+/// be broken by RENAME and MODIFY, as in ClickHouse: there who inserts is told, and here all telemetry would be refused.
+pub(super) fn keeps_views_of_otlp(env: &QueryEnv, table: &TableSchema, next: &TableSchema) -> Result<()> {
+    let is_filled = env.shared.facts.check_alter.is_some() && is_shared_table(&table.database, &table.name);
+    if !is_filled || table.columns == next.columns {
+        return Ok(());
+    }
+    for view in env.shared.catalog.views_of(&table.database, &table.name) {
+        if tried(binds(env, &view, table))?.is_some() && tried(binds(env, &view, next))?.is_none() {
+            let (table, view) = (table.table_ref(), view.table_ref());
+            let text = format!(
+                "OTLP fills {table}, and its materialized view {view} needs the columns as they are. Add a column, give the view a query that reads it (MODIFY QUERY), and then drop the former"
+            );
             return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
         }
     }

@@ -25,17 +25,17 @@ use std::sync::Arc;
 
 /// One pass over the rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Step {
+pub(super) enum Step<'c> {
     /// Rows go that were written under the n-th of the TTLs that the table has had.
     Delete(usize),
     /// The n-th GROUP BY.
     Group(usize),
     /// Columns store what they are read as.
     Values,
-    /// Rows that are older than this column store it, which they compute of one that expires. Their ALTER does that, unless it is
+    /// Rows that are older than these columns store them, which they compute of one that expires. Their ALTER does that, unless it is
     /// killed or they come behind it. As in a merge of ClickHouse's they compute it of what they store, expired or not: so it is
     /// never too late while [`Step::Values`] has not been.
-    Older(ColumnId),
+    Older(&'c [ColumnId]),
 }
 
 /// The TTLs of a table at work.
@@ -104,7 +104,7 @@ pub(super) fn behind_updates(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, comm
 }
 
 impl Expiry<'_> {
-    pub fn steps(&self) -> Result<Vec<Step>> {
+    pub fn steps(&self) -> Result<Vec<Step<'static>>> {
         let deletes = (0..ttl::over(self.env, self.table, self.occasion)?.len()).map(Step::Delete);
         let groups = (0..ttl::groupings(self.env, self.table, self.occasion)?.len()).map(Step::Group);
         let values = (!self.columns(self.table).is_empty()).then_some(Step::Values);
@@ -112,7 +112,7 @@ impl Expiry<'_> {
     }
 
     /// Whether a step would change anything. The parts need not be settled.
-    pub fn has_rows(&self, step: Step, meant: &Meant) -> Result<bool> {
+    pub fn has_rows(&self, step: Step<'_>, meant: &Meant) -> Result<bool> {
         let now = self.env.renewed(self.table.id)?;
         let Some(Placed { mut bound, .. }) = meant.bind(self.env, |b| self.rows(b, &now, step, meant))? else {
             return Ok(false);
@@ -125,6 +125,13 @@ impl Expiry<'_> {
         })?;
         self.env.renew();
         Ok(!is_empty)
+    }
+
+    /// Computes the rows of a step, and changes nothing.
+    pub fn rehearse(&self, step: Step<'_>, meant: &Meant) -> Result<()> {
+        let now = self.env.renewed(self.table.id)?;
+        let placed = meant.bind(self.env, |b| self.rows(b, &now, step, meant))?;
+        placed.map_or(Ok(()), |placed| run::feed(self.env, placed.bound, &mut |_| Ok(true)))
     }
 
     /// The error of a step as that of the TTL which fails for these rows, if one does. A function does not tell where it is called, so
@@ -141,7 +148,7 @@ impl Expiry<'_> {
     }
 
     /// Takes a step in parts that the caller has settled; `last`: for no later one. False: one was dropped meanwhile.
-    pub fn take(&self, step: Step, meant: &Meant, last: Option<&dyn Settled>) -> Result<bool> {
+    pub fn take(&self, step: Step<'_>, meant: &Meant, last: Option<&dyn Settled>) -> Result<bool> {
         match step {
             Step::Group(nth) => self.group(nth, meant, last).map_err(|e| of_ttl(e, &self.table.ttl_text)),
             _ => rewrite_settled(self.env, self.table, meant, last, |b, now| self.rows(b, now, step, meant)),
@@ -149,7 +156,7 @@ impl Expiry<'_> {
     }
 
     /// The rows for whose sake a step is taken.
-    fn rows(&self, b: &Binder<'_>, now: &TableSchema, step: Step, meant: &Meant) -> Result<Option<Placed>> {
+    fn rows(&self, b: &Binder<'_>, now: &TableSchema, step: Step<'_>, meant: &Meant) -> Result<Option<Placed>> {
         b.ttl_view.set(self.view(step));
         let found = match step {
             Step::Delete(nth) => {
@@ -162,8 +169,9 @@ impl Expiry<'_> {
                 let groupings = ttl::groupings(self.env, now, self.occasion_for(now))?;
                 groupings.get(nth).map(|by| b.to_be_grouped(now, &meant.values, by))
             }
-            Step::Older(id) => {
-                exposed(now).contains(&id).then(|| b.as_read(now, &meant.values, &[id], AsRead::Computed))
+            Step::Older(ids) => {
+                let ids: Vec<ColumnId> = exposed(now).into_iter().filter(|id| ids.contains(id)).collect();
+                (!ids.is_empty()).then(|| b.as_read(now, &meant.values, &ids, AsRead::Computed))
             }
             Step::Values => {
                 let which = if self.occasion == Occasion::Merge { AsRead::Stale } else { AsRead::Computed };
@@ -199,7 +207,7 @@ impl Expiry<'_> {
         changes.propose(env, &schema, &stored, true)
     }
 
-    fn view(&self, step: Step) -> TtlView {
+    fn view(&self, step: Step<'_>) -> TtlView {
         let hidden = match (step, self.occasion) {
             (Step::Values, Occasion::Merge) => Hidden::TrulyExpired,
             (Step::Values, _) => Hidden::Expired,

@@ -31,13 +31,16 @@ pub(super) fn namesakes(columns: &[ColumnDef], column: &ColumnDef) -> Vec<Arc<st
 /// 36 where a value in one column of a MergeTree table is called as one in another (`p.x` beside a tuple `p`), unless it was so
 /// `before`: keys and TTLs that read the one would come to read the other.
 pub(super) fn names_differ(t: &TableSchema, before: Option<&TableSchema>) -> Result<()> {
+    if !t.engine.is_merge_tree() {
+        return Ok(());
+    }
     let known = before.map(shared_names).unwrap_or_default();
     match shared_names(t).into_iter().find(|(name, _)| !known.contains_key(name)) {
-        Some((name, [one, other])) if t.engine.is_merge_tree() => {
+        Some((name, [one, other])) => {
             let text = format!("Columns `{one}` and `{other}` both have a value that is called `{name}`: rename one");
             Err(Error::new(Code::BadArguments, text))
         }
-        _ => Ok(()),
+        None => Ok(()),
     }
 }
 

@@ -45,8 +45,8 @@ pub(super) fn may_define(env: &QueryEnv, table: &TableSchema) -> Result<()> {
     Err(denied("alter", &table.database, &table.name))
 }
 
-/// 524 for a definition of a shared table under which the writes or the TTL of another tenant would fail. Its own views the operator may break
-/// by RENAME and MODIFY, as in ClickHouse; those of others it neither sees nor can mend.
+/// 524 for a definition of a shared table under which the writes or the TTL of another tenant would fail. The operator neither sees
+/// their views nor can mend them.
 pub(super) fn breaks_nothing(env: &QueryEnv, table: &TableSchema, next: &TableSchema) -> Result<()> {
     let Some(all) = &env.shared.of_all else { return Ok(()) };
     let is_same =

@@ -13,10 +13,11 @@ use crate::engine::{Engine, Shared};
 use crate::exec::{QueryEnv, run};
 use arrow::array::AsArray;
 use arrow::datatypes::Int64Type;
+use olly_types::error::tried;
 use olly_types::partition::Partitions;
 use olly_types::port::{Merges, Settle, Settled};
 use olly_types::schema::TableSchema;
-use olly_types::{Code, Error, PartId, Result, SchemaVersion};
+use olly_types::{Code, ColumnId, Error, PartId, Result, SchemaVersion};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
@@ -170,11 +171,14 @@ fn round(env: &Arc<QueryEnv>, key: &Key, parts: &[PartId]) -> Result<Round> {
     let Some(table) = table.filter(|_| !env.shared.proposer.doubts(env.context.now)) else { return Ok(round) };
     let env = &Arc::new(env.in_database(&table.database));
     let expiry = Expiry { env, table: &table, occasion: Occasion::Merge, arrived_by: None };
-    let merge = TtlMerge { env, key, steps: expiry.steps()?, expiry };
-    let mut is_for_all = false;
+    let mut merge = TtlMerge { env, key, steps: expiry.steps()?, expiry };
+    let (mut is_for_all, mut has_unstored) = (false, false);
     for &part in parts {
         let stored = merge.store_older(part);
-        let done = merge.look_at(part).and_then(|(steps, next)| {
+        has_unstored |= stored.is_err();
+        let done = merge.look_at(part).and_then(|(mut steps, next)| {
+            // Values stay, hidden, until what is computed of them is stored.
+            steps.retain(|step| stored.is_ok() || *step != Step::Values);
             is_for_all |= steps.iter().any(|step| table.fold.is_some() || matches!(step, Step::Group(_)));
             round.has_merged |= !is_for_all && !steps.is_empty() && merge.merge_part(part, &steps)?;
             stored?;
@@ -185,6 +189,7 @@ fn round(env: &Arc<QueryEnv>, key: &Key, parts: &[PartId]) -> Result<Round> {
         round.failed = round.failed.or_else(|| done.err().map(|e| merge.expiry.named(e, &merge.only(vec![part]))));
     }
     if is_for_all {
+        merge.steps.retain(|step| !has_unstored || *step != Step::Values);
         merge.merge_partition()?;
         round.has_merged = true;
     }
@@ -202,12 +207,12 @@ struct TtlMerge<'a> {
     env: &'a Arc<QueryEnv>,
     key: &'a Key,
     expiry: Expiry<'a>,
-    steps: Vec<Step>,
+    steps: Vec<Step<'static>>,
 }
 
 impl TtlMerge<'_> {
     /// The steps that would change something in a part, and its [`Known::next`] once they are taken. One that is no more has no rows.
-    fn look_at(&self, part: PartId) -> Result<(Vec<Step>, i64)> {
+    fn look_at(&self, part: PartId) -> Result<(Vec<Step<'static>>, i64)> {
         self.env.cancel.check()?;
         let (table, meant) = (self.expiry.table, self.only(vec![part]));
         let times = self.times(&meant)?;
@@ -223,31 +228,30 @@ impl TtlMerge<'_> {
         Ok((needed, times.to_come.map_or(NEVER, |(first, _)| first)))
     }
 
-    /// [`Step::Older`], when a part is new and again when its values expire. The rows are in a new part then.
+    /// [`Step::Older`], when a part is new and again when its values expire. The rows are in a new part then. All columns go in one
+    /// step, since one may read what another draws; those whose default fails are left out, and keep no value from expiring.
     fn store_older(&self, part: PartId) -> Result<()> {
-        let mut steps = Vec::new();
-        for step in exposed(self.expiry.table).into_iter().map(Step::Older) {
-            if self.unless_default_fails(step, self.expiry.has_rows(step, &self.only(vec![part])))? {
-                steps.push(step);
+        let (table, meant) = (self.expiry.table, self.only(vec![part]));
+        let store = |ids: &[ColumnId]| {
+            let step = Step::Older(ids);
+            Ok(self.expiry.has_rows(step, &meant)? && self.merge_part(part, &[step])?)
+        };
+        let all = exposed(table);
+        if tried(store(&all))?.is_some() {
+            return Ok(());
+        }
+        let mut sound = Vec::new();
+        for id in all {
+            match self.expiry.rehearse(Step::Older(&[id]), &meant) {
+                Ok(()) => sound.push(id),
+                Err(error) if error.is_cut_short() => return Err(error),
+                Err(error) => {
+                    let (column, partition) = (table.column(id).map(|c| &*c.name), &self.key.partition);
+                    tracing::warn!(table = %table.table_ref(), partition, column, %error, "older rows cannot store a column, and lose it when its source expires");
+                }
             }
         }
-        if !steps.is_empty() {
-            self.merge_part(part, &steps)?;
-        }
-        Ok(())
-    }
-
-    /// A column that older rows cannot compute is passed over: it keeps neither others from being stored nor values from expiring.
-    fn unless_default_fails<T: Default>(&self, step: Step, outcome: Result<T>) -> Result<T> {
-        match (step, outcome) {
-            (Step::Older(id), Err(error)) if !error.is_cut_short() => {
-                let (table, partition) = (self.expiry.table, &self.key.partition);
-                let (column, table) = (table.column(id).map(|c| &*c.name), table.table_ref());
-                tracing::warn!(%table, partition, column, %error, "older rows cannot store a column, and lose it when its source expires");
-                Ok(T::default())
-            }
-            (_, outcome) => outcome,
-        }
+        store(&sound).map(drop)
     }
 
     fn times(&self, meant: &Meant) -> Result<Times> {
@@ -273,7 +277,7 @@ impl TtlMerge<'_> {
     }
 
     /// The store's merges wait for one part at a time. False: one of them has just taken it.
-    fn merge_part(&self, part: PartId, steps: &[Step]) -> Result<bool> {
+    fn merge_part(&self, part: PartId, steps: &[Step<'_>]) -> Result<bool> {
         let settled = wait(self.env, self.env.shared.proposer.settle(self.key.table, Settle::Parts))?;
         let ids = || self.key.parts(self.env).map(|part| part.id);
         let mut others: BTreeSet<PartId> = ids().collect();
@@ -283,10 +287,7 @@ impl TtlMerge<'_> {
         for step in steps {
             // Each leaves the rows in a part of another name.
             let own = self.only(ids().filter(|id| !others.contains(id)).collect());
-            self.unless_default_fails(
-                *step,
-                self.take(*step, &own, (steps.last() == Some(step)).then_some(&*settled)),
-            )?;
+            self.take(*step, &own, (steps.last() == Some(step)).then_some(&*settled))?;
         }
         Ok(true)
     }
@@ -310,7 +311,7 @@ impl TtlMerge<'_> {
         Ok(())
     }
 
-    fn take(&self, step: Step, meant: &Meant, last: Option<&dyn Settled>) -> Result<()> {
+    fn take(&self, step: Step<'_>, meant: &Meant, last: Option<&dyn Settled>) -> Result<()> {
         let (shared, id) = (&self.env.shared, self.key.table);
         if shared.proposer.are_stopped(id, Merges::OfTtl)
             || !shared.catalog.table_by_id(id).is_some_and(|now| needs_merges(&now))

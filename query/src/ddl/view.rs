@@ -400,5 +400,6 @@ fn inner_table(env: &Arc<QueryEnv>, v: &ast::CreateView, view: &TableSchema) -> 
     };
     let (schema, _) = definition(&env, &super::function::inlined_table(&env, &table)?, &view.database)?;
     super::engine::check_idle_arguments(&env, &table, &schema)?;
+    super::readers::names_differ(&schema, None)?;
     Ok(schema)
 }

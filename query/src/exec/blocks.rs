@@ -49,8 +49,8 @@ impl WholeBatches {
     }
 }
 
-/// Whether such a function is given groups as they are made. Threads would share even a few, which are one block in ClickHouse.
-pub(super) fn are_of_groups(plan: &Plan) -> bool {
+/// Whether a function of blocks is given groups as they are made. Threads would share even a few, which are one block in ClickHouse.
+pub(super) fn reads_groups_in_blocks(plan: &Plan) -> bool {
     fn gives_groups(plan: &Plan) -> bool {
         match plan {
             Plan::Project { input, .. } | Plan::Extend { input, .. } | Plan::Filter { input, .. } => {

@@ -133,7 +133,7 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
         if WholeBatches::are_needed(plan) {
             config.set_extension(Arc::new(WholeBatches));
         }
-    } else if super::blocks::are_of_groups(plan) {
+    } else if super::blocks::reads_groups_in_blocks(plan) {
         config = config.with_target_partitions(1);
     }
     if let Some(rows) = rows_of(plan.width()) {

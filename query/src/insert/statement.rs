@@ -66,7 +66,10 @@ pub fn target_columns(schema: &TableSchema, columns: &InsertColumns) -> Result<V
         InsertColumns::Matchers(list) => {
             let mut names = Vec::new();
             for e in list {
-                names.extend(matched(schema, e)?.into_iter().map(ast::Ident::new));
+                // What a matcher has found is a column's whole name, whatever it begins with.
+                let quoted = !matches!(&e.kind, ast::ExprKind::Identifier(parts) if parts.len() > 1);
+                names
+                    .extend(matched(schema, e)?.into_iter().map(|name| ast::Ident { quoted, ..ast::Ident::new(name) }));
             }
             if names.is_empty() {
                 return Err(Error::new(Code::EmptyListOfColumnsPassed, "Empty list of columns to insert"));

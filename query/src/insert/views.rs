@@ -486,7 +486,7 @@ fn section_of(
     env.change_settings(query.settings())?;
     let env = Arc::new(env);
     let (mut bound, place) =
-        with_binder(&env, |b| Ok((b.as_defined(view, || b.query(&query, &Rc::default()))?, b.fresh())))?;
+        with_binder(&env, |b| Ok((b.query_of_view(view, || b.query(&query, &Rc::default()))?, b.fresh())))?;
     super::block_order::keep(&env, &mut bound.plan, place)?;
     let (mut block, _held) = run::whole(&env, bound)?;
     let found = block.rows;

@@ -28,6 +28,8 @@ ALTER TABLE d ADD COLUMN `q.x` UInt8;
 ALTER TABLE d ADD COLUMN r Tuple(x UInt8);
 CREATE TABLE e (p Tuple(y UInt8), `p.x` UInt8) ENGINE = MergeTree ORDER BY tuple();
 ALTER TABLE e MODIFY COLUMN p Tuple(y UInt8, x UInt8);
+CREATE TABLE copied AS a9 ENGINE = MergeTree ORDER BY tuple();
+CREATE MATERIALIZED VIEW twice ENGINE = MergeTree ORDER BY tuple() AS SELECT p, p.y FROM e;
 
 -- A TTL goes on reading what it has read.
 CREATE TABLE u (k UInt8, p Tuple(d DateTime, e UInt8), v String) ORDER BY k TTL p.d + INTERVAL 50 YEAR;

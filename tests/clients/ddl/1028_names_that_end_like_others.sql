@@ -15,6 +15,9 @@ SELECT * FROM named;
 ALTER TABLE service ADD COLUMN name String;
 INSERT INTO service (id, service.name) VALUES (3, 'bare');
 INSERT INTO service (id, `service.name`) VALUES (4, 'whole');
+INSERT INTO service (* EXCEPT name) VALUES (5, 'matched', 'c');
+INSERT INTO service (id, COLUMNS('^service')) VALUES (6, 'matched');
+INSERT INTO service (*) VALUES (7, 'whole', 'c', 'plain');
 SELECT * FROM service ORDER BY id;
 
 CREATE TABLE x (id UInt32, `service.name` String) ORDER BY id;

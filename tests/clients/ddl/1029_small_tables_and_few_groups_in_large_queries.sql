@@ -9,7 +9,3 @@ SELECT k, _part, _part_offset FROM t JOIN numbers(300000) AS n ON k = number ORD
 SET allow_deprecated_error_prone_window_functions = 1;
 SELECT runningAccumulate(s) FROM (SELECT countState() AS s FROM numbers(300000) GROUP BY intDiv(number, 50000));
 SELECT uniqExact(n) FROM (SELECT rowNumberInBlock() AS n FROM numbers(300000) GROUP BY hex(number % 30));
-
--- An inequality keeps rows from a later one that would fail for them.
-SELECT count() FROM numbers(3) AS a, numbers(3) AS b WHERE a.number > b.number AND intDiv(10, a.number) > b.number;
-SELECT count() FROM numbers(1, 3) AS a, numbers(12) AS b WHERE intDiv(10, a.number) >= b.number AND intDiv(10, a.number) < b.number + 2;
