@@ -155,6 +155,22 @@ def test_no_alter_takes_a_column_from_under_a_view(own, service):
         assert post(server, "/v1/logs", request)[0] == status
 
 
+@pytest.mark.parametrize("query, refused, taken", [
+    ("quantileState(n) AS q", "MODIFY COLUMN n UInt32", "MODIFY COLUMN n DEFAULT 2"),
+    ("*", "RENAME COLUMN n TO m", "MODIFY COLUMN n UInt32"),
+    ("*", "MODIFY COLUMN n MATERIALIZED 1", "ADD COLUMN m UInt8"),
+])
+def test_nor_what_a_view_gives_its_table(own, service, query, refused, taken):
+    server = own().start()
+    server.query("ALTER TABLE otel_logs ADD COLUMN n UInt16 DEFAULT 1")
+    server.query(f"CREATE MATERIALIZED VIEW v ENGINE = MergeTree ORDER BY () AS SELECT {query} FROM otel_logs")
+    with pytest.raises(QueryError, match="Code: 524.*default.v needs the columns"):
+        server.query(f"ALTER TABLE otel_logs {refused}")
+    server.query(f"ALTER TABLE otel_logs {taken}")
+    assert post(server, "/v1/logs", logs(service, time.time_ns()).SerializeToString())[0] == 200
+    assert server.query("SELECT count() FROM v") == "1\n"
+
+
 def test_a_record_is_too_large_by_what_would_be_stored(own, service):
     server = own().start()
     request = logs(service, *[time.time_ns()] * 2)

@@ -2,6 +2,7 @@
 //! And if a column went: the materialized views that read it.
 
 use super::dictionary::definition;
+use super::view::{converts, takes};
 use crate::bind::{query_of, view_query};
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, TableRows};
@@ -57,13 +58,24 @@ fn none_among(env: &QueryEnv, tables: &[Arc<TableSchema>], counts: impl Fn(Table
     Ok(())
 }
 
-/// The names of the columns that a materialized view's query gives over inserted rows of such a table. An error where it has no meaning.
-pub(super) fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<Vec<String>> {
+/// The columns that a materialized view's query gives over inserted rows of such a table. An error where it has no meaning.
+pub(super) fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<Vec<ColumnDef>> {
     let query = query_of(view)?;
     let mut env = env.of_view(TableRows { schema: Arc::new(table.clone()), columns: Vec::new(), rows: 0 });
     env.change_settings(query.settings())?;
     let bound = with_binder(&Arc::new(env), |b| b.query(&query, &Rc::default()))?;
-    Ok(bound.columns.into_iter().map(|c| c.name).collect())
+    Ok(bound.columns.iter().zip(1..).map(|(c, id)| ColumnDef::plain(id, &c.name, c.ty.clone())).collect())
+}
+
+/// The columns of its table that it fills then. An error also where that cannot take them.
+fn fills(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<BTreeSet<Arc<str>>> {
+    let mut given = binds(env, view, table)?;
+    if let Some(target) = view.target().and_then(|to| env.shared.catalog.table(&to.database, &to.name)) {
+        given.retain(|c| target.column_named(&c.name).is_some_and(ColumnDef::insertable));
+        takes(&target, &given)?;
+        converts(env, &target, &given)?;
+    }
+    Ok(given.into_iter().map(|c| c.name).collect())
 }
 
 /// 524 for a column that a materialized view reads of the rows that are inserted, by its name or by `*`: its table would get defaults.
@@ -87,8 +99,9 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
             is_named |=
                 matches!(e.kind, ExprKind::Identifier(_)) && columns_read(e).iter().any(|own| is_within(own, column));
         });
+        let has_it = |given: &[ColumnDef]| given.iter().any(|c| *c.name == *column);
         let misses = match binds(env, &v, if is_named { &barred } else { &next }) {
-            Ok(after) => before.iter().any(|name| name == column && !after.contains(name)),
+            Ok(after) => has_it(&before) && !has_it(&after),
             Err(e) if e.is_cut_short() => return Err(e),
             Err(e) => e.code == Code::UnknownIdentifier,
         };
@@ -101,15 +114,16 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
     Ok(())
 }
 
-/// 524 for a definition of a table that OTLP fills under which one of its materialized views has no meaning. Those of other tables may
-/// be broken by RENAME and MODIFY, as in ClickHouse: there who inserts is told, and here all telemetry would be refused.
+/// 524 for a definition of a table that OTLP fills under which one of its materialized views fails, or leaves a column unfilled. Those of other
+/// tables may be broken by RENAME and MODIFY, as in ClickHouse: there who inserts is told, and here all telemetry would be refused.
 pub(super) fn keeps_views_of_otlp(env: &QueryEnv, table: &TableSchema, next: &TableSchema) -> Result<()> {
     let is_filled = env.shared.facts.check_alter.is_some() && is_shared_table(&table.database, &table.name);
     if !is_filled || table.columns == next.columns {
         return Ok(());
     }
     for view in env.shared.catalog.views_of(&table.database, &table.name) {
-        if tried(binds(env, &view, table))?.is_some() && tried(binds(env, &view, next))?.is_none() {
+        let Some(before) = tried(fills(env, &view, table))? else { continue };
+        if tried(fills(env, &view, next))?.is_none_or(|after| !after.is_superset(&before)) {
             let (table, view) = (table.table_ref(), view.table_ref());
             let text = format!(
                 "OTLP fills {table}, and its materialized view {view} needs the columns as they are. Add a column, give the view a query that reads it (MODIFY QUERY), and then drop the former"

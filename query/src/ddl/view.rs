@@ -357,7 +357,7 @@ pub(super) fn takes(target: &TableSchema, given: &[ColumnDef]) -> Result<()> {
 }
 
 /// Fails where a column that a view gives has no conversion to the table's, as each INSERT into the table that is followed would.
-fn converts(env: &QueryEnv, target: &TableSchema, given: &[ColumnDef]) -> Result<()> {
+pub(super) fn converts(env: &QueryEnv, target: &TableSchema, given: &[ColumnDef]) -> Result<()> {
     for c in given {
         let Some(own) = target.column_named(&c.name) else { continue };
         // NULL is an INSERT's own matter, and states are that of `takes`.

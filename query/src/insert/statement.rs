@@ -67,7 +67,10 @@ pub fn target_columns(schema: &TableSchema, columns: &InsertColumns) -> Result<V
             let mut names = Vec::new();
             for e in list {
                 // What a matcher has found is a column's whole name, whatever it begins with.
-                let quoted = !matches!(&e.kind, ast::ExprKind::Identifier(parts) if parts.len() > 1);
+                let quoted = match &e.kind {
+                    ast::ExprKind::Identifier(parts) => matches!(parts.as_slice(), [whole] if whole.quoted),
+                    _ => true,
+                };
                 names
                     .extend(matched(schema, e)?.into_iter().map(|name| ast::Ident { quoted, ..ast::Ident::new(name) }));
             }

@@ -18,6 +18,7 @@ INSERT INTO service (id, `service.name`) VALUES (4, 'whole');
 INSERT INTO service (* EXCEPT name) VALUES (5, 'matched', 'c');
 INSERT INTO service (id, COLUMNS('^service')) VALUES (6, 'matched');
 INSERT INTO service (*) VALUES (7, 'whole', 'c', 'plain');
+INSERT INTO service (service.id, service.name, COLUMNS('code')) VALUES (8, 'bare', 'c');
 SELECT * FROM service ORDER BY id;
 
 CREATE TABLE x (id UInt32, `service.name` String) ORDER BY id;
