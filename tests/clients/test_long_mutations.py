@@ -1,6 +1,5 @@
 """While a mutation looks for its rows, the parts of those that come later are merged: else writes would be refused in the end."""
 import concurrent.futures
-import re
 
 import pytest
 
@@ -55,8 +54,5 @@ def test_an_update_does_not_wait_for_the_memory_that_its_scan_holds(own):
     node.query("CREATE TABLE source ORDER BY k AS SELECT number AS k, repeat(hex(cityHash64(number)), 60) AS v FROM numbers(100000)")
     node.query("CREATE DICTIONARY d (k UInt64, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'source')) LAYOUT(HASHED()) LIFETIME(0)")
     node.query("SYSTEM RELOAD DICTIONARY d")
-    # While the rows above are still being flushed the budget may be full, and any statement refused (241).
-    reserved = lambda: float(re.search(r"^ollystack_memory_reserved_bytes (\S+)", node.console("/metrics")[1], re.M)[1])
-    until(lambda: reserved() < 400 << 20, limit=60, what="the end of the flushes")
     node.query("ALTER TABLE t UPDATE name = 'new' WHERE id % 3 = 0 SETTINGS max_threads = 2")
     assert node.query("SELECT count(), countIf(name = 'new') FROM t") == "120000\t40000\n"
