@@ -42,11 +42,14 @@ pub struct Retention {
 }
 
 impl Retention {
-    /// What the default tables of each signal were given last, and the default where all of them are missing.
+    /// What the default tables of each signal were given last: those that have their names, else those that are detached or renamed.
+    /// The default where all of them are gone.
     pub fn noted(catalog: &dyn CatalogView) -> Retention {
+        let all = [catalog.all_tables(), catalog.detached(DATABASE)].concat();
         let of = |tables: &[&TableDef], default: i64| {
-            let noted = tables.iter().filter_map(|def| catalog.table(DATABASE, def.name)?.retention);
-            noted.max().unwrap_or(default)
+            let own = all.iter().filter(|t| tables.iter().any(|def| t.uuid == uuid_of(def.name)));
+            let named = tables.iter().filter_map(|def| catalog.table(DATABASE, def.name)?.retention);
+            named.max().or_else(|| own.filter_map(|t| t.retention).max()).unwrap_or(default)
         };
         let ([logs, traces, trace_ids, metrics @ ..], default) = (TABLES, Retention::default());
         Retention {
@@ -455,15 +458,22 @@ fn uuid_of(name: &str) -> u128 {
 
 /// A default table with the retention of `wanted`; None where it has been given that already, or was made by hand.
 fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
-    if present.uuid != wanted.uuid || present.retention == wanted.retention && !wraps(present, &wanted) {
+    if present.uuid != wanted.uuid {
+        if present.ttl_text != wanted.ttl_text {
+            tracing::warn!(table = &*present.name, kept = %present.ttl_text, configured = %wanted.ttl_text, "the table was made by a statement, and keeps its TTL: ALTER TABLE … MODIFY TTL changes it");
+        }
+        return None;
+    }
+    if present.retention == wanted.retention && !wraps(present, &wanted) {
         return None;
     }
     let ttl = Ttl { column: present.event_time?, seconds: wanted.ttl?.seconds };
     let version = SchemaVersion(present.version.0 + 1);
     let noted = TableSchema { version, retention: wanted.retention, ..present.clone() };
-    // Earlier versions did not note what the configuration gave: a longer TTL may be a statement's, and rows that go do not come back.
+    // Who raises the retention means no row to go sooner than a statement has said. Earlier versions did not note what it was.
+    let may_be_raised = present.retention < wanted.retention;
     let is_shorter = |own: &Ttl| own.column == ttl.column && own.seconds <= ttl.seconds;
-    if present.retention.is_none() && !present.ttl.as_ref().is_some_and(is_shorter) {
+    if may_be_raised && !present.ttl.as_ref().is_some_and(is_shorter) {
         tracing::warn!(table = &*present.name, kept = %present.ttl_text, configured = %wanted.ttl_text, "the table keeps its longer TTL: ALTER TABLE … MODIFY TTL shortens it");
         return Some(noted);
     }
@@ -479,27 +489,29 @@ fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
     })
 }
 
-/// Gives the default tables that are there the configured retention, and creates those that are missing; returns when all data
-/// groups know them. A table of this name that was made by hand keeps what it has, and a TTL that a
-/// statement gave holds until the configuration changes.
+/// For a start: gives the default tables that are there the configured retention, and [creates the others](create_missing). A table of
+/// this name that was made by hand keeps what it has, and a TTL that a statement gave holds until the configuration changes.
 ///
 /// # Errors
 /// [`Code::NotEnoughSpace`]: the disk is too full to create tables. The others have their retention, which may give space back.
 pub async fn ensure_schema(proposer: &dyn Proposer, catalog: &dyn CatalogView, retention: &Retention) -> Result<()> {
-    let mut missing = Vec::new();
     for def in TABLES {
-        let wanted = def.schema(retention)?;
-        let Some(present) = catalog.table(DATABASE, def.name) else {
-            // One that was detached keeps its name, and its signal waits for it.
-            if catalog.detached(DATABASE).iter().all(|t| *t.name != *def.name) {
-                missing.push(wanted);
-            }
-            continue;
-        };
-        if let Some(table) = retained(&present, wanted) {
+        if let Some(present) = catalog.table(DATABASE, def.name)
+            && let Some(table) = retained(&present, def.schema(retention)?)
+        {
             proposer.ddl(CatalogCommand::AlterTable { table: Box::new(table) }).await?;
         }
     }
+    create_missing(proposer, catalog, retention).await
+}
+
+/// Creates the default tables that are missing; returns when all data groups know them. The others stay as they are: one may have come
+/// back under its name with another retention than this start has.
+pub(crate) async fn create_missing(
+    proposer: &dyn Proposer,
+    catalog: &dyn CatalogView,
+    retention: &Retention,
+) -> Result<()> {
     if catalog.database(DATABASE).is_none() {
         let name: Arc<str> = DATABASE.into();
         let database = Database { name, uuid: uuid_of(""), ..Database::default() };
@@ -514,8 +526,13 @@ pub async fn ensure_schema(proposer: &dyn Proposer, catalog: &dyn CatalogView, r
             })
             .await?;
     }
-    for table in missing {
-        proposer.ddl(CatalogCommand::CreateTable { table: Box::new(table), if_not_exists: true }).await?;
+    // One that was detached keeps its name, and its signal waits for it.
+    let detached = catalog.detached(DATABASE);
+    let is_missing = |name: &str| catalog.table(DATABASE, name).is_none() && detached.iter().all(|t| *t.name != *name);
+    for def in TABLES.into_iter().filter(|def| is_missing(def.name)) {
+        proposer
+            .ddl(CatalogCommand::CreateTable { table: Box::new(def.schema(retention)?), if_not_exists: true })
+            .await?;
     }
     Ok(())
 }

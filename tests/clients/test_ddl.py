@@ -340,6 +340,25 @@ def test_the_old_rows_of_a_dictionary_serve_while_one_query_loads_it(ask, server
     assert loading.result() == "1\n"
 
 
+def test_those_that_nobody_has_used_for_long_do_not(ask, server):
+    with held_file(server, "idle.csv"):
+        pass
+    ask("CREATE TABLE versions ENGINE = Memory AS SELECT 1 AS n")
+    source = "SELECT k, (SELECT max(n) FROM versions) AS v FROM file(''idle.csv'', CSV, ''k UInt64'')"
+    ask(f"CREATE DICTIONARY d (k UInt64, v UInt8) PRIMARY KEY k SOURCE(CLICKHOUSE(QUERY '{source}')) LAYOUT(HASHED()) LIFETIME(1)")
+    question = f"SELECT dictGet('{DATABASE}.d', 'v', 1)"
+    assert server.query(question) == "1\n"
+    ask("INSERT INTO versions VALUES (2)")
+    is_old = "SELECT now() > last_successful_update_time + 8 + 2 * loading_duration FROM system.dictionaries WHERE database = currentDatabase()"
+    until(lambda: server.query(is_old, database=DATABASE) == "1\n")
+    with ThreadPoolExecutor(2) as pool, held_file(server, "idle.csv") as opened:
+        loading = pool.submit(server.query, question)
+        opened()
+        waiting = pool.submit(server.query, question, query_id="waits-for-load")
+        until(lambda: waiting.done() or server.query("SELECT count() FROM system.processes WHERE query_id = 'waits-for-load'") == "1\n")
+    assert (loading.result(), waiting.result()) == ("2\n", "2\n")
+
+
 @pytest.mark.parametrize("change", ["EXCHANGE TABLES given AND other", "CREATE OR REPLACE TABLE given AS other", "DROP TABLE given"])
 def test_a_name_means_one_table_in_all_of_a_query(ask, server, change):
     for name in ("given", "other"):

@@ -44,14 +44,15 @@ def test_later_parts_are_merged_and_no_row_is_lost(own, engine, change):
     until(merged_meanwhile, 60, "a merge beside the mutation")
 
 
-def test_an_update_does_not_wait_for_the_memory_that_its_scan_holds(own):
+@pytest.mark.parametrize("keys", [100_000, 140_000])
+def test_an_update_does_not_wait_for_the_memory_that_its_scan_holds(own, keys):
     """Its new rows are written while the scan waits, and beside the two of them a dictionary leaves no room. Two of its INSERTs fill the memtables:
-    the next waits for their flush."""
+    the next waits for their flush. Beside the larger one two scans are mostly too many, and it begins anew with one."""
     node = own("--memory", "512MiB").start()
     node.query("CREATE TABLE t (id UInt64, name String, body String) ORDER BY id")
     for first in range(0, 120_000, 15_000):
         node.query(f"INSERT INTO t SELECT number, 'old', repeat(hex(cityHash64(number)), if(number % 500 = 0, 40000, 200)) FROM numbers({first}, 15000)")
-    node.query("CREATE TABLE source ORDER BY k AS SELECT number AS k, repeat(hex(cityHash64(number)), 60) AS v FROM numbers(100000)")
+    node.query(f"CREATE TABLE source ORDER BY k AS SELECT number AS k, repeat(hex(cityHash64(number)), 60) AS v FROM numbers({keys})")
     node.query("CREATE DICTIONARY d (k UInt64, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'source')) LAYOUT(HASHED()) LIFETIME(0)")
     node.query("SYSTEM RELOAD DICTIONARY d")
     node.query("ALTER TABLE t UPDATE name = 'new' WHERE id % 3 = 0 SETTINGS max_threads = 2")

@@ -155,6 +155,24 @@ def test_no_alter_takes_a_column_from_under_a_view(own, service):
         assert post(server, "/v1/logs", request)[0] == status
 
 
+@pytest.mark.parametrize("broken, mended", [
+    ("RENAME DICTIONARY d TO away", "RENAME DICTIONARY away TO d"),
+    ("EXCHANGE TABLES target AND other", "EXCHANGE TABLES target AND other"),
+    ("CREATE MATERIALIZED VIEW back TO target AS SELECT n FROM target", "DROP VIEW back"),
+])
+def test_the_sender_keeps_its_rows_while_a_view_would_fail_for_any(own, service, broken, mended):
+    server = own().start()
+    for sql in ("CREATE TABLE words (k String) ORDER BY k", "CREATE DICTIONARY d (k String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'words')) LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0)",
+                "CREATE TABLE target (n UInt8) ORDER BY ()", "CREATE TABLE other (n Array(UInt8)) ORDER BY ()",
+                "CREATE MATERIALIZED VIEW v TO target AS SELECT dictHas('d', Body) AS n FROM otel_logs"):
+        server.query(sql)
+    request = logs(service, time.time_ns()).SerializeToString()
+    for change, status in ((broken, 503), (mended, 200)):
+        server.query(change)
+        assert post(server, "/v1/logs", request)[0] == status
+    assert server.query("SELECT (SELECT count() FROM otel_logs), count() FROM target") == "1\t1\n"
+
+
 @pytest.mark.parametrize("query, refused, taken", [
     ("quantileState(n) AS q", "MODIFY COLUMN n UInt32", "MODIFY COLUMN n DEFAULT 2"),
     ("*", "RENAME COLUMN n TO m", "MODIFY COLUMN n UInt32"),

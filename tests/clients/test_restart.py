@@ -12,6 +12,7 @@ from lib.load import Connection, Load, Request, make_table
 from lib.server import QueryError, binary
 from lib.stored import held, of_groups
 from lib.wait import until
+from test_otlp_http import post
 
 
 def count(server, kind):
@@ -239,6 +240,38 @@ def test_a_ttl_by_statement_holds_until_the_flag_changes(own):
     server.flags[1] = "400d"
     server.start()
     assert "toIntervalDay(400)" in server.query(shown)
+
+
+@pytest.mark.parametrize("ttl", ["toDateTime(Timestamp) + INTERVAL 365 DAY", "toDateTime(Timestamp) + INTERVAL 7 DAY WHERE Body != 'kept'"])
+def test_a_flag_that_is_raised_takes_no_row_sooner(own, ttl):
+    server = own("--retention-logs", "7d").start()
+    server.query(f"ALTER TABLE otel_logs MODIFY TTL {ttl}")
+    shown = server.query("SHOW CREATE otel_logs")
+    server.stop()
+    server.flags[1] = "14d"
+    assert server.start().query("SHOW CREATE otel_logs") == shown
+    server.stop()
+    server.flags[1] = "10d"
+    assert "toIntervalDay(10)" in server.start().query("SHOW CREATE otel_logs"), "one that is lowered does"
+
+
+@pytest.mark.parametrize("away, back", [
+    (["DETACH TABLE otel_logs"], ["ATTACH TABLE otel_logs"]),
+    (["RENAME TABLE otel_logs TO old"], []),
+    (["CREATE TABLE n AS otel_logs", "EXCHANGE TABLES otel_logs AND n"], ["EXCHANGE TABLES otel_logs AND n"]),
+])
+@pytest.mark.parametrize("flags", [[], ["--retention-logs", "400d"]])
+def test_a_table_that_is_away_at_a_start_leaves_its_retention(own, away, back, flags):
+    server = own("--retention-logs", "365d").start()
+    for sql in away:
+        server.query(sql)
+    server.stop()
+    server.flags = flags
+    server.start()
+    for sql in (*back, "DROP TABLE otel_metrics_summary"):
+        server.query(sql)
+    assert post(server, "/v1/metrics", b"")[0] == 200 and server.query("EXISTS otel_metrics_summary") == "1\n"
+    assert f"toIntervalDay({400 if flags and not back else 365})" in server.query("SHOW CREATE otel_logs")
 
 
 def test_partitions_keep_their_ids(own):

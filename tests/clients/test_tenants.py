@@ -378,6 +378,13 @@ def test_the_operator_s_alter_holds_for_the_rows_of_all(node):
     assert of_each("Body") == ["b"]
 
 
+def test_the_operator_gives_no_column_a_type_that_the_table_of_another_s_view_cannot_take(node):
+    ask(node, "default", "ALTER TABLE otel_logs ADD COLUMN n UInt16")
+    ask(node, "bob", "CREATE MATERIALIZED VIEW v ENGINE = MergeTree ORDER BY () AS SELECT quantileState(n) AS q FROM otel_logs")
+    assert refusal(node, "default", "ALTER TABLE otel_logs MODIFY COLUMN n UInt32").code == 524
+    assert send_log(node, "bob", "same", "same", time.time_ns()) == 200
+
+
 def test_the_operator_s_alter_breaks_nothing_of_others(node):
     def refused(commands):
         error = refusal(node, "default", f"ALTER TABLE otel_logs {commands}")

@@ -8,7 +8,7 @@ use super::refusals::Refusals;
 use crate::auth::Authenticator;
 use crate::counters::{IngestMetrics, Outcome};
 use crate::otlp::{self, Frame, Ignored, Rejections, Signal, hold_more};
-use crate::schema::{self, Retention, ensure_schema};
+use crate::schema::{self, Retention, create_missing};
 use bytes::Bytes;
 use olly_types::budget::{Budget, Reservation};
 use olly_types::port::{
@@ -209,7 +209,7 @@ impl Inner {
         }
         let _making = self.making.lock().await;
         if missing() {
-            ensure_schema(&*self.proposer, &*self.catalog, &self.config.retention).await?;
+            create_missing(&*self.proposer, &*self.catalog, &self.config.retention).await?;
         }
         Ok(())
     }

@@ -9,12 +9,13 @@ use crate::ddl::dictionary::{layout_of, lifetime, open_end, read_default};
 use crate::engine::dictionaries::{Lifetime, Loaded};
 use crate::engine::{Session, Used};
 use crate::expr::networks::Network;
-use crate::expr::{Expr, KeyedRows, metered};
+use crate::expr::{Expr, KeyedRows, LOOK, metered};
 use crate::func::filler;
 use crate::plan::cut::{Count, Cut};
 use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
 use arrow::array::{ArrayRef, AsArray, UInt32Array, new_empty_array};
+use futures::FutureExt;
 use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::value::{array_of, value_at};
@@ -85,7 +86,15 @@ impl Binder<'_> {
             return Ok(rows);
         }
         // As in ClickHouse the old rows serve while new ones are loaded: else all queries of a dashboard would load them at once.
-        let turn = slot.turn();
+        // For rows that nobody has used for long the others wait, or an INSERT would store what the source said days ago.
+        let (mut turn, mut waited) = (slot.turn(), Duration::ZERO);
+        while turn.is_none() && waited < slot.patience(lifetime(made_by), uptime) {
+            crate::ddl::wait(self.env, async { tokio::time::sleep(LOOK).map(Ok).await })?;
+            (turn, waited) = (slot.turn(), waited + LOOK);
+        }
+        if let Some(rows) = slot.get(lifetime(made_by), uptime) {
+            return Ok(rows);
+        }
         let serves = turn.is_none() && lifetime(made_by) != Lifetime::Query;
         if let Some(old) = slot.get(Lifetime::Ever, uptime).filter(|_| serves) {
             return Ok(old);

@@ -368,7 +368,7 @@ fn has_floats(ty: &Type) -> bool {
 pub(crate) fn constant(fold: &Fold) -> Vec<ColId> {
     let own = |e: &Expr| match e.kind {
         // 0 and -0 are one key.
-        ExprKind::Column(id) if !e.ty.base().is_float() => Some(id),
+        ExprKind::Column(id) if !has_floats(&e.ty) => Some(id),
         _ => None,
     };
     fold.keys.iter().filter_map(own).collect()

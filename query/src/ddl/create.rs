@@ -184,6 +184,18 @@ pub(super) fn definition(
     c: &ast::CreateTable,
     database: &str,
 ) -> Result<(TableSchema, Option<ast::Query>)> {
+    let (schema, fill) = described(env, c, database)?;
+    // A copy may have what its model has.
+    let before = match &c.source {
+        ast::CreateSource::Table { name, .. } => Some(model(env, c, name)?).filter(|t| t.engine.is_merge_tree()),
+        _ => None,
+    };
+    super::readers::names_differ(&schema, before.as_deref())?;
+    Ok((schema, fill))
+}
+
+/// The same, also of the statement that a copy stands for.
+fn described(env: &Arc<QueryEnv>, c: &ast::CreateTable, database: &str) -> Result<(TableSchema, Option<ast::Query>)> {
     // The statement's own keeps the tables that its query has found, for filling the new one.
     let (statement, env) = (env, &env.for_definition());
     if let (Some(engine), Some(elements)) = (&c.storage.engine, &c.elements)
@@ -207,7 +219,7 @@ pub(super) fn definition(
                 let mut own = copied(env, c, &other)?;
                 // They stay that table's, which checks the rows when they come to it.
                 own.elements.iter_mut().for_each(|e| e.constraints.clear());
-                return definition(&Arc::new(env.for_copied_columns()?), &own, database);
+                return described(&Arc::new(env.for_copied_columns()?), &own, database);
             }
             None => return Err(no_columns()),
         },
@@ -220,11 +232,10 @@ pub(super) fn definition(
                 return Ok((TableSchema { name, uuid, comment, database: database.into(), ..(*other).clone() }, None));
             }
             let copying = Arc::new(env.for_copied_columns()?);
-            let (mut schema, fill) = definition(&copying, &copied(env, c, &other)?, database)?;
+            let (mut schema, fill) = described(&copying, &copied(env, c, &other)?, database)?;
             if c.storage.engine.is_some() && !schema.projections.is_empty() {
                 super::guards::new_projection(&schema)?;
             }
-            super::readers::names_differ(&schema, other.engine.is_merge_tree().then_some(&*other))?;
             for c in &mut schema.columns {
                 c.role = other.column_or_key_named(&c.name).filter(|o| o.ty == c.ty).and_then(|o| o.role);
             }
@@ -320,7 +331,6 @@ pub(super) fn definition(
     crate::insert::settle_routing(env, &mut schema);
     if !env.is_copying_definition {
         super::table_settings::check_granule_bytes(&schema)?;
-        super::readers::names_differ(&schema, None)?;
     }
     columns::check_ttl(&schema)?;
     super::ttl::never_null(env, &schema)?;

@@ -2,7 +2,7 @@
 //! And if a column went: the materialized views that read it.
 
 use super::dictionary::definition;
-use super::view::{converts, takes};
+use super::view::takes;
 use crate::bind::{query_of, view_query};
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, TableRows};
@@ -59,7 +59,7 @@ fn none_among(env: &QueryEnv, tables: &[Arc<TableSchema>], counts: impl Fn(Table
 }
 
 /// The columns that a materialized view's query gives over inserted rows of such a table. An error where it has no meaning.
-pub(super) fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<Vec<ColumnDef>> {
+fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<Vec<ColumnDef>> {
     let query = query_of(view)?;
     let mut env = env.of_view(TableRows { schema: Arc::new(table.clone()), columns: Vec::new(), rows: 0 });
     env.change_settings(query.settings())?;
@@ -68,14 +68,24 @@ pub(super) fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> 
 }
 
 /// The columns of its table that it fills then. An error also where that cannot take them.
-fn fills(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<BTreeSet<Arc<str>>> {
+pub(crate) fn fills(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<BTreeSet<Arc<str>>> {
     let mut given = binds(env, view, table)?;
     if let Some(target) = view.target().and_then(|to| env.shared.catalog.table(&to.database, &to.name)) {
         given.retain(|c| target.column_named(&c.name).is_some_and(ColumnDef::insertable));
-        takes(&target, &given)?;
-        converts(env, &target, &given)?;
+        takes(env, &target, &given)?;
     }
     Ok(given.into_iter().map(|c| c.name).collect())
+}
+
+/// The first materialized view of a table that would fail under its `next` definition, or leave a column unfilled.
+pub(super) fn broken_view(env: &QueryEnv, table: &TableSchema, next: &TableSchema) -> Result<Option<TableRef>> {
+    for view in env.shared.catalog.views_of(&table.database, &table.name) {
+        let Some(before) = tried(fills(env, &view, table))? else { continue };
+        if tried(fills(env, &view, next))?.is_none_or(|after| !after.is_superset(&before)) {
+            return Ok(Some(view.table_ref()));
+        }
+    }
+    Ok(None)
 }
 
 /// 524 for a column that a materialized view reads of the rows that are inserted, by its name or by `*`: its table would get defaults.
@@ -114,24 +124,19 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
     Ok(())
 }
 
-/// 524 for a definition of a table that OTLP fills under which one of its materialized views fails, or leaves a column unfilled. Those of other
-/// tables may be broken by RENAME and MODIFY, as in ClickHouse: there who inserts is told, and here all telemetry would be refused.
+/// 524 for a definition of a table that OTLP fills, if it leaves a [`broken_view`]. Those of other tables may be broken by RENAME and
+/// MODIFY, as in ClickHouse: there who inserts is told, and here all telemetry would be refused.
 pub(super) fn keeps_views_of_otlp(env: &QueryEnv, table: &TableSchema, next: &TableSchema) -> Result<()> {
     let is_filled = env.shared.facts.check_alter.is_some() && is_shared_table(&table.database, &table.name);
     if !is_filled || table.columns == next.columns {
         return Ok(());
     }
-    for view in env.shared.catalog.views_of(&table.database, &table.name) {
-        let Some(before) = tried(fills(env, &view, table))? else { continue };
-        if tried(fills(env, &view, next))?.is_none_or(|after| !after.is_superset(&before)) {
-            let (table, view) = (table.table_ref(), view.table_ref());
-            let text = format!(
-                "OTLP fills {table}, and its materialized view {view} needs the columns as they are. Add a column, give the view a query that reads it (MODIFY QUERY), and then drop the former"
-            );
-            return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
-        }
-    }
-    Ok(())
+    let Some(view) = broken_view(env, table, next)? else { return Ok(()) };
+    let text = format!(
+        "OTLP fills {}, and its materialized view {view} needs the columns as they are. Add a column, give the view a query that reads it (MODIFY QUERY), and then drop the former",
+        table.table_ref()
+    );
+    Err(Error::new(Code::AlterOfColumnIsForbidden, text))
 }
 
 /// Refuses what reads or looks into itself through others: none of them could be read, or dropped. Where it `replaces` a table it may

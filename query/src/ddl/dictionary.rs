@@ -341,14 +341,7 @@ fn source(env: &Arc<QueryEnv>, d: &ast::CreateDictionary, database: &str) -> Res
                 quote_ident(&mut out, &a.name.value);
             }
             out.push_str(" FROM ");
-            let (database, table) = match text("DB") {
-                Some(db) => (db, table),
-                None => match table.split_once('.') {
-                    Some((db, table)) => (db.to_string(), table.to_string()),
-                    None => (database.to_string(), table.clone()),
-                },
-            };
-            write_ident(&mut out, &database);
+            write_ident(&mut out, text("DB").as_deref().unwrap_or(database));
             out.push('.');
             write_ident(&mut out, &table);
             if let Some(condition) = text("WHERE") {

@@ -64,12 +64,14 @@ use olly_types::{Class, Code, Error, Result, SchemaVersion, Type, Value};
 use std::sync::Arc;
 
 pub use background::MergeFailures;
+pub(crate) use dependents::fills;
 pub use dependents::needed as needed_tables;
 pub use engine::REFUSED as REFUSED_ENGINES;
 pub use fold_merges::fold_merges;
 pub use function::create_function_text;
 pub(crate) use keys::is_drawn_anew;
 pub use keys::{is_volatile, parts as key_parts};
+pub(crate) use mutate::wait;
 pub(crate) use older_rows::would_expire;
 pub use projection::{projection_keys, projection_text};
 pub(crate) use readers::{identifies_rows, in_key, inputs, inputs_beside, reads_column, without_alias_columns};

@@ -16,8 +16,8 @@ use super::which::{of_values, partition_of, which};
 use crate::bind::Binder;
 use crate::bind::changed::{Partition, Placed, Readers, successor};
 use crate::bind::table::find_table;
-use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, with_binder};
+use crate::engine::{Mutation, or_on_one_thread};
 use crate::exec::{QueryEnv, run};
 use crate::insert::{blank, nested_of};
 use crate::sql::ast::{self, AlterCommand};
@@ -553,20 +553,22 @@ pub(super) fn rewrite_settled(
     table: &TableSchema,
     meant: &Meant,
     last: Option<&dyn Settled>,
-    rows: impl FnOnce(&Binder<'_>, &TableSchema) -> Result<Option<Placed>>,
+    rows: impl Fn(&Binder<'_>, &TableSchema) -> Result<Option<Placed>>,
 ) -> Result<bool> {
     env.renew();
     let now = snapshot_of_step(env, table, last)?;
-    let (found, reads_itself) = meant.bind(env, |b| Ok((rows(b, &now)?, !read_by_subqueries(b, table).is_empty())))?;
-    let Some(Placed { schema, bound, stored }) = found else {
+    let found = or_on_one_thread(env, |env| {
+        let (found, reads_itself) =
+            meant.bind(env, |b| Ok((rows(b, &now)?, !read_by_subqueries(b, table).is_empty())))?;
+        let Some(Placed { schema, bound, stored }) = found else { return Ok(None) };
+        let mut changes = Changes::new(env, table, meant.by_id.as_ref())?;
+        changes.is_found_once = reads_itself || bound.plan.may_vary();
+        changes.bring(env, &schema, &stored);
+        run::feed(env, bound, &mut |batch| changes.add(&batch).map(|()| true))?;
+        // The changes keep these surroundings, which may have snapshots of their own.
         env.renew();
-        return Ok(true);
-    };
-    let mut changes = Changes::new(env, table, meant.by_id.as_ref())?;
-    changes.is_found_once = reads_itself || bound.plan.may_vary();
-    changes.bring(env, &schema, &stored);
-    run::feed(env, bound, &mut |batch| changes.add(&batch).map(|()| true))?;
-    let done = changes.propose(env, &schema, &stored, false)?;
+        Ok(Some((changes, schema, stored)))
+    })?;
     env.renew();
-    Ok(done)
+    found.map_or(Ok(true), |(changes, schema, stored)| changes.propose(env, &schema, &stored, false))
 }

@@ -60,13 +60,17 @@ fn shared_names(t: &TableSchema) -> BTreeMap<String, [&str; 2]> {
 
 /// 48 where a column has come under a name by which a TTL has read a part of another: rows would expire by the new one's values.
 pub(super) fn takes_no_ttl(t: &TableSchema, before: &TableSchema) -> Result<()> {
+    let is_new = |c: &&ColumnDef| before.column_named(&c.name).is_none();
+    if !t.declared().any(|c| is_new(&c)) {
+        return Ok(());
+    }
     let read_in = |t: &TableSchema| -> Vec<String> {
         let earlier = t.earlier_ttls.iter().map(|own| own.text.as_str());
         ttl::all(t).into_iter().chain(earlier).flat_map(ttl::names).collect()
     };
     let (mut read, then) = (read_in(t), read_in(before));
     read.retain(|name| then.contains(name));
-    let taker = t.declared().find(|c| before.column_named(&c.name).is_none() && is_named(&t.columns, &read, c));
+    let taker = t.declared().filter(is_new).find(|c| is_named(&t.columns, &read, c));
     taker.map_or(Ok(()), |c| {
         Err(Error::unsupported(format!(
             "a column `{}`, as a TTL calls a part of another one (remove that TTL first),",

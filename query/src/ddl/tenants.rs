@@ -4,7 +4,7 @@
 //! once more in the name of each.
 //! Invariant: the operator is told a tenant's number, a view's name and an error's code; no value, and no text of theirs.
 
-use super::dependents::binds;
+use super::dependents::broken_view;
 use crate::engine::TenantView;
 use crate::engine::tenant::{denied, with_views};
 use crate::exec::QueryEnv;
@@ -69,9 +69,8 @@ pub(super) fn breaks_nothing(env: &QueryEnv, table: &TableSchema, next: &TableSc
         if table.view.is_none() && is_complete(table) && !is_complete(next) {
             return forbidden("a default, a constraint or a TTL looks into a dictionary or a table that it has not");
         }
-        let views = own.shared.catalog.views_of(&table.database, &table.name);
-        if let Some(v) = views.iter().find(|v| binds(&own, v, table).is_ok() && binds(&own, v, next).is_err()) {
-            return forbidden(&format!("its materialized view {} needs the columns as they are", v.table_ref()));
+        if let Some(view) = broken_view(&own, table, next)? {
+            return forbidden(&format!("its materialized view {view} needs the columns as they are"));
         }
     }
     Ok(())

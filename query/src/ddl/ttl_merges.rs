@@ -171,14 +171,15 @@ fn round(env: &Arc<QueryEnv>, key: &Key, parts: &[PartId]) -> Result<Round> {
     let Some(table) = table.filter(|_| !env.shared.proposer.doubts(env.context.now)) else { return Ok(round) };
     let env = &Arc::new(env.in_database(&table.database));
     let expiry = Expiry { env, table: &table, occasion: Occasion::Merge, arrived_by: None };
-    let mut merge = TtlMerge { env, key, steps: expiry.steps()?, expiry };
-    let (mut is_for_all, mut has_unstored) = (false, false);
+    let mut merge =
+        TtlMerge { env, key, steps: expiry.steps()?, expiry, exposed: exposed(&table), unstored: BTreeSet::new() };
+    let mut is_for_all = false;
     for &part in parts {
         let stored = merge.store_older(part);
-        has_unstored |= stored.is_err();
-        let done = merge.look_at(part).and_then(|(mut steps, next)| {
-            // Values stay, hidden, until what is computed of them is stored.
-            steps.retain(|step| stored.is_ok() || *step != Step::Values);
+        if stored.is_err() {
+            merge.unstored.insert(part);
+        }
+        let done = merge.look_at(part).and_then(|(steps, next)| {
             is_for_all |= steps.iter().any(|step| table.fold.is_some() || matches!(step, Step::Group(_)));
             round.has_merged |= !is_for_all && !steps.is_empty() && merge.merge_part(part, &steps)?;
             stored?;
@@ -189,7 +190,6 @@ fn round(env: &Arc<QueryEnv>, key: &Key, parts: &[PartId]) -> Result<Round> {
         round.failed = round.failed.or_else(|| done.err().map(|e| merge.expiry.named(e, &merge.only(vec![part]))));
     }
     if is_for_all {
-        merge.steps.retain(|step| !has_unstored || *step != Step::Values);
         merge.merge_partition()?;
         round.has_merged = true;
     }
@@ -208,9 +208,19 @@ struct TtlMerge<'a> {
     key: &'a Key,
     expiry: Expiry<'a>,
     steps: Vec<Step<'static>>,
+    /// The columns of [`Step::Older`].
+    exposed: Vec<ColumnId>,
+    /// The parts in which that has failed.
+    unstored: BTreeSet<PartId>,
 }
 
 impl TtlMerge<'_> {
+    /// The steps for a part, or for all. Values stay, hidden, until what is computed of them is stored.
+    fn steps_of(&self, part: Option<PartId>) -> Vec<Step<'static>> {
+        let waits = part.map_or(!self.unstored.is_empty(), |part| self.unstored.contains(&part));
+        self.steps.iter().copied().filter(|step| !waits || *step != Step::Values).collect()
+    }
+
     /// The steps that would change something in a part, and its [`Known::next`] once they are taken. One that is no more has no rows.
     fn look_at(&self, part: PartId) -> Result<(Vec<Step<'static>>, i64)> {
         self.env.cancel.check()?;
@@ -220,7 +230,7 @@ impl TtlMerge<'_> {
             return Ok((Vec::new(), last));
         }
         let mut needed = Vec::new();
-        for &step in self.steps.iter().filter(|_| times.any_has_passed) {
+        for step in self.steps_of(Some(part)).into_iter().filter(|_| times.any_has_passed) {
             if self.expiry.has_rows(step, &meant)? {
                 needed.push(step);
             }
@@ -236,12 +246,11 @@ impl TtlMerge<'_> {
             let step = Step::Older(ids);
             Ok(self.expiry.has_rows(step, &meant)? && self.merge_part(part, &[step])?)
         };
-        let all = exposed(table);
-        if tried(store(&all))?.is_some() {
+        if self.exposed.is_empty() || tried(store(&self.exposed))?.is_some() {
             return Ok(());
         }
         let mut sound = Vec::new();
-        for id in all {
+        for &id in &self.exposed {
             match self.expiry.rehearse(Step::Older(&[id]), &meant) {
                 Ok(()) => sound.push(id),
                 Err(error) if error.is_cut_short() => return Err(error),
@@ -303,9 +312,10 @@ impl TtlMerge<'_> {
         if table.fold.is_some() {
             super::optimize::fold(self.env, table, &meant, None, None)?.ok_or_else(overtaken)?;
         }
-        for step in &self.steps {
+        let steps = self.steps_of(None);
+        for step in &steps {
             if self.expiry.has_rows(*step, &meant)? {
-                self.take(*step, &meant, (self.steps.last() == Some(step)).then_some(&*settled))?;
+                self.take(*step, &meant, (steps.last() == Some(step)).then_some(&*settled))?;
             }
         }
         Ok(())

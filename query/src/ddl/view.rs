@@ -96,8 +96,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
         let is_lenient = env.settings.bool_or("allow_materialized_view_with_bad_select", false)?;
         let fits = |target: &TableSchema| {
             let kept = given.iter().filter(|c| !is_lenient || target.column_named(&c.name).is_some());
-            takes(target, &kept.cloned().collect::<Vec<_>>())?;
-            converts(env, target, &given)
+            takes(env, target, &kept.cloned().collect::<Vec<_>>())
         };
         let target = match &v.to {
             Some(to) => {
@@ -324,8 +323,7 @@ pub(super) fn modify_query(env: &Arc<QueryEnv>, t: &mut TableSchema, query: &ast
             let text = format!("Column {} does not exist in the materialized view's inner table", c.name);
             return Err(Error::new(Code::NoSuchColumnInTable, text));
         }
-        takes(&target, &known)?;
-        converts(env, &target, &known)?;
+        takes(env, &target, &known)?;
     }
     (own.query, own.source, own.edition) = (made.query, made.source, made.edition);
     // The table that was made for the view keeps its columns.
@@ -335,36 +333,28 @@ pub(super) fn modify_query(env: &Arc<QueryEnv>, t: &mut TableSchema, query: &ast
     Ok(())
 }
 
-/// Whether a table takes the columns that a view gives.
-pub(super) fn takes(target: &TableSchema, given: &[ColumnDef]) -> Result<()> {
-    for c in given {
-        let Some(own) = target.columns.iter().find(|t| t.name == c.name && t.insertable()) else {
+/// Fails where a table has not a column that a view gives, or no conversion to it, as each INSERT into the table that is followed would.
+pub(super) fn takes(env: &QueryEnv, target: &TableSchema, given: &[ColumnDef]) -> Result<()> {
+    let own_of = |c: &ColumnDef| {
+        target.column_named(&c.name).filter(|own| own.insertable()).ok_or_else(|| {
             let text = format!(
                 "SELECT query outputs column with name '{}', which is not found in the target table. Use 'AS' to assign alias that matches a column name",
                 c.name
             );
-            return Err(Error::new(Code::ThereIsNoColumn, text));
-        };
-        // Told now: later it would fail each INSERT into the table that is followed.
-        if let Type::AggregateFunction(state) = &own.ty
-            && !state::is_made_of(state, &c.ty)?
-        {
-            let text = format!("Conversion from {} to {} is not supported (column {})", c.ty, own.ty, c.name);
-            return Err(Error::new(Code::CannotConvertType, text));
-        }
-    }
-    Ok(())
-}
-
-/// Fails where a column that a view gives has no conversion to the table's, as each INSERT into the table that is followed would.
-pub(super) fn converts(env: &QueryEnv, target: &TableSchema, given: &[ColumnDef]) -> Result<()> {
-    for c in given {
-        let Some(own) = target.column_named(&c.name) else { continue };
-        // NULL is an INSERT's own matter, and states are that of `takes`.
-        let from = c.ty.base();
-        if *from != Type::Nothing && !matches!(own.ty, Type::AggregateFunction(_)) && from != own.ty.base() {
-            let named = |e: Error| Error { message: format!("{} (column {})", e.message, c.name), ..e };
-            cast(Expr::column(0, from.clone()), &own.ty, &env.context).map_err(named)?;
+            Error::new(Code::ThereIsNoColumn, text)
+        })
+    };
+    for (c, own) in given.iter().zip(given.iter().map(own_of).collect::<Result<Vec<_>>>()?) {
+        let named = |e: Error| Error { message: format!("{} (column {})", e.message, c.name), ..e };
+        match (c.ty.base(), &own.ty) {
+            (_, Type::AggregateFunction(state)) if state::is_made_of(state, &c.ty)? => {}
+            (_, Type::AggregateFunction(_)) => {
+                let text = format!("Conversion from {} to {} is not supported", c.ty, own.ty);
+                return Err(named(Error::new(Code::CannotConvertType, text)));
+            }
+            // NULL is an INSERT's own matter.
+            (from, to) if *from == Type::Nothing || from == to.base() => {}
+            (from, to) => drop(cast(Expr::column(0, from.clone()), to, &env.context).map_err(named)?),
         }
     }
     Ok(())
@@ -400,6 +390,5 @@ fn inner_table(env: &Arc<QueryEnv>, v: &ast::CreateView, view: &TableSchema) -> 
     };
     let (schema, _) = definition(&env, &super::function::inlined_table(&env, &table)?, &view.database)?;
     super::engine::check_idle_arguments(&env, &table, &schema)?;
-    super::readers::names_differ(&schema, None)?;
     Ok(schema)
 }

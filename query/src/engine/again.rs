@@ -1,4 +1,5 @@
-//! A SELECT that the node had no memory for, because others took it, begins anew when they have given it back.
+//! A SELECT that the node had no memory for, because others took it, begins anew when they have given it back. So does the search
+//! for the rows of a mutation.
 //!
 //! Who waits holds nothing but its text and its snapshots, so nobody waits for one who waits. They begin anew one at a time, or
 //! they would take the memory from each other again. Invariant: nothing of the result was given out before.
@@ -14,7 +15,6 @@ use crate::sql::{ParseOptions, parse_statement};
 use async_trait::async_trait;
 use olly_types::{Class, Code, Error, Result, limits};
 use std::sync::Arc;
-use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 use tokio::sync::OwnedMutexGuard;
 
@@ -23,6 +23,48 @@ const PATIENCE: Duration = Duration::from_secs(20);
 const TIMES: u32 = 3;
 /// How many looks it waits for the memory of its own failed run. Its tasks end at their next step; the files that it has read stay.
 const OWN_LOOKS: u32 = 60;
+
+/// Whether a query was refused the node's memory, and not its own.
+fn may_pass(refused: &Error) -> bool {
+    refused.code == Code::MemoryLimitExceeded && refused.class == Class::Retry
+}
+
+/// Whether what a query wanted is free twice over. Asked for, not worked out: only so does the cache give way, and do freed pages
+/// stop counting.
+fn has_room(env: &QueryEnv) -> bool {
+    env.shared.budget.has_room(env.memory.wanted().saturating_mul(2).min(env.memory.limit()))
+}
+
+/// Waits until a query [has room](has_room). False: no query will give any back.
+async fn room(env: &QueryEnv) -> bool {
+    let mut looks = 0;
+    loop {
+        // Before asking: who has gone by then has given back.
+        let comes = env.shared.processes.memory_beside(&env.memory) > 0 || (env.memory.used() > 0 && looks < OWN_LOOKS);
+        if has_room(env) {
+            return true;
+        }
+        if !comes {
+            return false;
+        }
+        looks += 1;
+        tokio::time::sleep(LOOK).await;
+    }
+}
+
+/// What `find` comes to, which changes nothing. Where the node's memory was short it is tried once more, with the same snapshots and
+/// on one thread, with or without [`room`]: the new rows of a mutation are written while its scans hold theirs, so that it may be
+/// in its own way. Called on a blocking thread.
+pub(crate) fn or_on_one_thread<T>(env: &Arc<QueryEnv>, find: impl Fn(&Arc<QueryEnv>) -> Result<T>) -> Result<T> {
+    match find(env) {
+        Err(refused) if may_pass(&refused) => {
+            crate::ddl::wait(env, async { Ok(tokio::time::timeout(PATIENCE, room(env)).await.is_ok()) })?;
+            env.counters.forget_reads();
+            find(&Arc::new(env.on_one_thread()?))
+        }
+        found => found,
+    }
+}
 
 /// A query that may begin anew.
 struct Again {
@@ -40,7 +82,7 @@ impl Again {
     /// `refused`, where waiting would not help or was in vain; why the query must end.
     async fn begin(&mut self, mut refused: Error) -> Result<(Vec<Output>, StreamSource)> {
         loop {
-            if refused.code != Code::MemoryLimitExceeded || refused.class != Class::Retry || self.left == 0 {
+            if !may_pass(&refused) || self.left == 0 {
                 return Err(refused);
             }
             self.left -= 1;
@@ -51,14 +93,10 @@ impl Again {
                 room = tokio::time::timeout(PATIENCE, self.room()) => room,
             };
             // The one whose turn it is may run for hours, in little memory, before its first row.
-            if !room.unwrap_or_else(|_| self.has_room()) {
+            if !room.unwrap_or_else(|_| has_room(&self.env)) {
                 return Err(refused);
             }
-            // What was read is read once more.
-            let counters = &self.env.counters;
-            [&counters.read_rows, &counters.counted_rows, &counters.read_bytes, &counters.total_rows]
-                .iter()
-                .for_each(|n| n.store(0, Relaxed));
+            self.env.counters.forget_reads();
             let (env, sql) = (Arc::clone(&self.env), self.sql.clone());
             let begun = self.env.shared.runtime.spawn_blocking(move || from_text(&env, &sql)).await;
             match begun.map_err(|e| Error::new(Code::LogicalError, format!("the query's thread failed: {e}")))? {
@@ -68,32 +106,12 @@ impl Again {
         }
     }
 
-    /// Whether what it wanted is free twice over. Asked for, not worked out: only so does the cache give way, and do freed pages
-    /// stop counting.
-    fn has_room(&self) -> bool {
-        let own = &self.env.memory;
-        self.env.shared.budget.has_room(own.wanted().saturating_mul(2).min(own.limit()))
-    }
-
-    /// Waits for this query's turn, and until it [has room](Again::has_room). False: no query will give any back.
+    /// Waits for this query's turn, and for [`room`].
     async fn room(&mut self) -> bool {
-        let (own, shared) = (&self.env.memory, &self.env.shared);
         if self.turn.is_none() {
-            self.turn = Some(shared.processes.turn().await);
+            self.turn = Some(self.env.shared.processes.turn().await);
         }
-        let mut looks = 0;
-        loop {
-            // Before asking: who has gone by then has given back.
-            let comes = shared.processes.memory_beside(own) > 0 || (own.used() > 0 && looks < OWN_LOOKS);
-            if self.has_room() {
-                return true;
-            }
-            if !comes {
-                return false;
-            }
-            looks += 1;
-            tokio::time::sleep(LOOK).await;
-        }
+        room(&self.env).await
     }
 }
 

@@ -11,6 +11,9 @@ use std::collections::hash_map::Entry;
 use std::sync::Arc;
 use std::time::Duration;
 
+/// ClickHouse looks so often for dictionaries whose lifetime is over (`ExternalLoader::PeriodicUpdater`).
+const CHECK_PERIOD: Duration = Duration::from_secs(5);
+
 /// Loaded dictionaries of all tenants, by the ids of their tables: these are given once, while a statement can choose a UUID.
 #[derive(Default)]
 pub struct Dictionaries {
@@ -67,7 +70,19 @@ impl Slot {
         fresh.then(|| Arc::clone(&found.rows))
     }
 
-    /// Is held while the rows are loaded; None where somebody else is at it. Nobody waits for it: dictionaries may read each other.
+    /// How long to wait for another's load rather than take these rows. Not at all, unless they are older than they would be in
+    /// ClickHouse, which loads them anew while nobody asks: those of last Friday.
+    pub fn patience(&self, lifetime: Lifetime, uptime: i64) -> Duration {
+        let held = self.status.lock();
+        let (Lifetime::Seconds(seconds), Some(found), None) = (lifetime, &held.loaded, &held.failed) else {
+            return Duration::ZERO;
+        };
+        let age = Duration::from_nanos(uptime.saturating_sub(found.uptime).max(0) as u64);
+        let grace = CHECK_PERIOD + 2 * found.took;
+        if age > Duration::from_secs(seconds).saturating_add(grace) { grace } else { Duration::ZERO }
+    }
+
+    /// Is held while the rows are loaded; None where somebody else is at it. Nobody blocks on it: dictionaries may read each other.
     pub fn turn(&self) -> Option<MutexGuard<'_, ()>> {
         self.loading.try_lock()
     }

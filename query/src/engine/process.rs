@@ -68,6 +68,12 @@ impl Phase {
 const MAX_TABLES: usize = 100;
 
 impl QueryCounters {
+    /// For a query that begins anew: what was read is read once more.
+    pub(super) fn forget_reads(&self) {
+        for count in [&self.read_rows, &self.counted_rows, &self.read_bytes, &self.total_rows] {
+            count.store(0, Ordering::Relaxed);
+        }
+    }
     /// Whether a client may be told of them before the statement has answered. One that waits to be asked for its rows takes nothing else.
     pub fn has_progress(&self) -> bool {
         self.read_rows.load(Ordering::Acquire) > 0 && !self.awaits_rows.load(Ordering::Acquire)

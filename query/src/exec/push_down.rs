@@ -28,7 +28,7 @@ impl OptimizerRule for PushDown {
         if has_too_many_copies(&conditions, below)? || would_leave_rows(&conditions, below) {
             return Ok(Transformed::no(plan));
         }
-        if let Some(apart) = random_above_groups(&conditions, below) {
+        if let Some(apart) = random_on_top(&conditions, below) {
             return Ok(Transformed::yes(apart));
         }
         of_plain_keys(plan)?.transform_data(|plan| self.0.rewrite(plan, config))?.transform_data(through_ours)
@@ -73,12 +73,11 @@ fn would_leave_rows(conditions: &[&DfExpr], below: &LogicalPlan) -> bool {
     makes_rows && conditions.iter().copied().flat_map(split_conjunction).any(|e| !e.any_column_refs())
 }
 
-/// The conditions over groups with the random ones on top, where they stay: DataFusion would ask them of each row. The others move
-/// when the rule comes to them.
-fn random_above_groups(conditions: &[&DfExpr], below: &LogicalPlan) -> Option<LogicalPlan> {
-    let LogicalPlan::Aggregate(_) = below else { return None };
-    let (random, plain): (Vec<_>, _) =
-        conditions.iter().rev().copied().flat_map(split_conjunction).partition(|e| e.is_volatile());
+/// The conditions with the random ones on top, where they stay. DataFusion would ask those over groups of each row, and move one that
+/// reads no column below anything, where there are other rows. The others move when the rule comes to them.
+fn random_on_top(conditions: &[&DfExpr], below: &LogicalPlan) -> Option<LogicalPlan> {
+    let stays = |e: &&DfExpr| e.is_volatile() && (matches!(below, LogicalPlan::Aggregate(_)) || !e.any_column_refs());
+    let (random, plain): (Vec<_>, _) = conditions.iter().rev().copied().flat_map(split_conjunction).partition(stays);
     (!random.is_empty()).then(|| filtered(filtered(below.clone(), plain), random))
 }
 

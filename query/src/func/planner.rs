@@ -15,11 +15,7 @@ macro_rules! ignores_set {
             description: "0 of the type that the membership has, without a look into the set.",
             examples: &[concat!("SELECT ", $name, "(1, (1, 2))")],
             nulls: Nulls::$nulls,
-            // ClickHouse does look into such a one.
-            infer: |a| match a[1].constant {
-                Some(_) => Ok(Type::UInt8),
-                None => Err(Error::unsupported(concat!($name, " of a set that is no constant"))),
-            },
+            infer: |_| Ok(Type::UInt8),
             eval: |c| Ok(flags(vec![false; c.rows])),
             ..BASE
         }),*]

@@ -35,8 +35,7 @@ pub fn target_columns(schema: &TableSchema, columns: &InsertColumns) -> Result<V
             let mut out: Vec<(String, Type)> = Vec::with_capacity(names.len());
             for n in names {
                 // An ALIAS is no column of the table here.
-                let stored = |c: &&ColumnDef| !c.hidden && c.default_kind != DefaultKind::Alias;
-                let named = |name: &str| schema.columns.iter().filter(stored).find(|c| *c.name == *name);
+                let named = |name: &str| schema.column_named(name).filter(|c| c.default_kind != DefaultKind::Alias);
                 let bare = without_table(schema, &n.value).filter(|_| !n.quoted);
                 let Some(def) = bare.and_then(named).or_else(|| named(&n.value)) else {
                     let known = all().map(|c| &*c.name);

@@ -10,6 +10,7 @@ use super::partitions::Touched;
 use super::storable::Storable;
 use super::write::stored;
 use crate::bind::{cast, query_of, unique_keys};
+use crate::ddl::fills;
 use crate::engine::execute::with_binder;
 use crate::engine::{Block, Used};
 use crate::exec::{QueryEnv, TableRows, run};
@@ -22,7 +23,7 @@ use olly_types::command::Section;
 use olly_types::hash::hash64;
 use olly_types::port::{CatalogView, WriteBlock};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine as Storage, Folding, TableRef, TableSchema};
-use olly_types::{Code, ColumnId, Error, GroupId, Result, TableId, limits, route};
+use olly_types::{Class, Code, ColumnId, Error, GroupId, Result, TableId, limits, route};
 use std::collections::HashSet;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -43,16 +44,24 @@ pub(super) struct Followers {
     began: Option<Began>,
     /// Views whose rows the block has already.
     answered: Vec<TableId>,
+    /// The rows came by OTLP, whose senders drop what is refused, unless they are told to send it again.
+    is_otlp: bool,
 }
 
 impl Followers {
     pub(super) fn of(catalog: &dyn CatalogView, table: &TableSchema, fronts: Vec<Arc<TableSchema>>) -> Followers {
-        Followers { fronts, began: Began::of(catalog, table), answered: Vec::new() }
+        Followers { fronts, began: Began::of(catalog, table), answered: Vec::new(), is_otlp: false }
     }
 
-    /// Whatever views there are when a block comes, but for these.
+    /// For OTLP: whatever views there are when a block comes, but for these.
     pub(super) fn but_for(answered: Vec<TableId>) -> Followers {
-        Followers { fronts: Vec::new(), began: None, answered }
+        Followers { fronts: Vec::new(), began: None, answered, is_otlp: true }
+    }
+
+    /// An error as one that passes, where any rows would get it until a definition is mended.
+    fn kept_for_later(&self, e: Error, is_of_definition: impl FnOnce() -> bool) -> Error {
+        let passes = self.is_otlp && e.class == Class::Reject && is_of_definition();
+        if passes { Error { class: Class::Retry, ..e } } else { e }
     }
 
     /// Whether there are any.
@@ -196,7 +205,7 @@ pub(super) fn with_rows_of_views(
     mut block: WriteBlock,
     followers: &Followers,
 ) -> Result<WriteBlock> {
-    let Followers { fronts, began, answered } = followers;
+    let Followers { fronts, began, answered, .. } = followers;
     let catalog = Arc::clone(&env.shared.catalog);
     let came = |section| Came { section, from: Vec::new(), fronts: fronts.clone() };
     let mut all: Vec<Came> = std::mem::take(&mut block.sections).into_iter().map(came).collect();
@@ -227,11 +236,11 @@ pub(super) fn with_rows_of_views(
             let from: Vec<TableId> = from.iter().copied().chain([followed]).collect();
             let Way { target, fronts, completing, .. } = match way_to_rows(env, &view) {
                 Err(e) if e.code == Code::UnknownTable && (dropped || is_gone(view.id)) => continue,
-                way => way?,
+                way => way.map_err(|e| followers.kept_for_later(e, || true))?,
             };
             if fronts.iter().chain([&target]).any(|t| from.contains(&t.id)) {
                 let text = format!("Dependencies of the table {} are cyclic: {}", source.table_ref(), view.table_ref());
-                return Err(Error::new(Code::TooDeepRecursion, text));
+                return Err(followers.kept_for_later(Error::new(Code::TooDeepRecursion, text), || true));
             }
             env.counters.used.note_path(Used::View, &[&*view.database, &*view.name]);
             env.counters.uses(&view.database, &view.name);
@@ -252,7 +261,8 @@ pub(super) fn with_rows_of_views(
                 env.cancel.check()?;
                 continue;
             }
-            if let Some(section) = made? {
+            let has_no_meaning = || fills(env, &view, &source).is_err();
+            if let Some(section) = made.map_err(|e| followers.kept_for_later(e, has_no_meaning))? {
                 all.push(Came { section, from, fronts });
             }
         }

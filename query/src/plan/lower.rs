@@ -202,25 +202,10 @@ impl<'a> Lower<'a> {
                 }
                 let (random, plain): (Vec<&Expr>, Vec<&Expr>) =
                     conjuncts.into_iter().partition(|c| c.columns().is_empty() && !c.deterministic());
-                if let Some(all) = plain.into_iter().map(|c| self.predicate(c)).reduce(DfExpr::and) {
-                    plan = plan.filter(all)?;
-                }
-                // What reads no column would go below groups and folds, where there are other rows; a column that is made here
-                // stays.
-                if !random.is_empty() {
-                    let own: Vec<DfExpr> = input.columns().iter().map(|c| df_column(&column_name(c.id))).collect();
-                    let mut list = own.clone();
-                    let mut made: Vec<DfExpr> = Vec::with_capacity(random.len());
-                    for condition in random {
-                        let name = self.temporary();
-                        list.push(self.predicate(condition).alias(&name));
-                        made.push(df_column(&name));
-                    }
-                    plan = plan.project(list)?;
-                    if let Some(all) = made.into_iter().reduce(DfExpr::and) {
+                for some in [plain, random] {
+                    if let Some(all) = some.into_iter().map(|c| self.predicate(c)).reduce(DfExpr::and) {
                         plan = plan.filter(all)?;
                     }
-                    plan = plan.project(own)?;
                 }
                 Ok(plan)
             }
