@@ -191,19 +191,24 @@ pub(crate) fn check_new(env: &Env) -> Result<()> {
     Err(Error::new(Code::BadArguments, message))
 }
 
-/// Removes the spills of queries from `tmp/`: the node writes nothing else there.
+/// Removes the spills of queries from `tmp/`: the node writes nothing else there. Their folder stays, which may be a mount point.
 pub(crate) fn remove_spills(env: &Env) -> Result<()> {
     let disk = &*env.disk;
     disk::create_dir_durably(disk, "tmp").map_err(|e| disk_error(&e))?;
-    remove_inside(disk, "tmp", Some("spill")).map_err(|e| disk_error(&e))
+    let removed = disk.list("tmp").and_then(|all| match all.iter().find(|entry| entry.name == "spill") {
+        Some(entry) if entry.is_dir => remove_inside(disk, "tmp/spill"),
+        Some(_) => disk.remove("tmp/spill"),
+        None => Ok(()),
+    });
+    removed.map_err(|e| disk_error(&e))
 }
 
-/// All that a folder holds, or `only` what has this name. Links are not followed.
-fn remove_inside(disk: &dyn olly_env::Disk, dir: &str, only: Option<&str>) -> olly_env::Result<()> {
-    for entry in disk.list(dir)?.into_iter().filter(|entry| only.is_none_or(|name| entry.name == name)) {
+/// All that a folder holds. Links are not followed.
+fn remove_inside(disk: &dyn olly_env::Disk, dir: &str) -> olly_env::Result<()> {
+    for entry in disk.list(dir)? {
         let path = disk::join(dir, &entry.name);
         if entry.is_dir {
-            remove_inside(disk, &path, None)?;
+            remove_inside(disk, &path)?;
             disk.remove_dir(&path)?;
         } else {
             disk.remove(&path)?;

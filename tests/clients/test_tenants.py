@@ -495,6 +495,65 @@ def test_ttl_merges_reach_the_rows_of_every_tenant(node):
         until(lambda: ask(node, user, f"SELECT Body FROM {table}") == f"{user}\n", limit=90, what=f"the TTL of {user}'s {table}")
 
 
+def test_also_while_the_table_has_another_name(node):
+    node.query("SYSTEM STOP TTL MERGES")
+    node.query("ALTER TABLE otel_logs MODIFY TTL toDateTime(Timestamp) + 60 WHERE Body = 'debug'")
+    node.query("ALTER TABLE otel_logs MODIFY SETTING ttl_only_drop_parts = 0, merge_with_ttl_timeout = 1")
+    ask(node, "ann", "INSERT INTO otel_logs (Timestamp, Body) VALUES (now() - 99, 'debug')")
+    ask(node, "ann", "ALTER TABLE otel_logs DELETE WHERE Body = 'none, but the rows are flushed'")
+    node.query("RENAME TABLE otel_logs TO old")
+    assert refusal(node, "default", "DROP TABLE IF EMPTY old").code == 692
+    node.query("SYSTEM START TTL MERGES")
+
+    def is_dropped():
+        with contextlib.suppress(QueryError):
+            return node.query("DROP TABLE IF EMPTY old") == ""
+    until(is_dropped, limit=90, what="the TTL of ann's row")
+
+
+def test_expired_rows_stay_while_they_are_detached_or_the_operator_has_stopped_all_ttls(node):
+    def fill(user, table, seconds):
+        ask(node, user, f"CREATE TABLE {table} (t DateTime) ORDER BY t TTL t + {seconds} SETTINGS merge_with_ttl_timeout = 1")
+        ask(node, user, f"SYSTEM STOP TTL MERGES {table}")
+        ask(node, user, f"INSERT INTO {table} VALUES (now())")
+        ask(node, user, f"ALTER TABLE {table} DELETE WHERE t = 0")
+
+    def time_passes():
+        """Until a later row has expired."""
+        fill("bob", "later", 3)
+        ask(node, "bob", "SYSTEM START TTL MERGES later")
+        until(lambda: ask(node, "bob", "SELECT count() FROM later") == "0\n", limit=90, what="the TTL")
+        ask(node, "bob", "DROP TABLE later")
+    fill("ann", "t", 3)
+    ask(node, "ann", "DETACH TABLE t PERMANENTLY")
+    node.stop()
+    node.start()
+    time_passes()
+    node.query("SYSTEM STOP TTL MERGES")
+    ask(node, "ann", "ATTACH TABLE t")
+    time_passes()
+    assert ask(node, "ann", "SELECT count() FROM t") == "1\n"
+    node.query("SYSTEM START TTL MERGES")
+    until(lambda: ask(node, "ann", "SELECT count() FROM t") == "0\n", limit=90, what="the TTL")
+
+
+def test_the_move_to_a_new_table_drops_no_rows_of_others_unasked(node):
+    ask(node, "ann", "INSERT INTO otel_logs (Timestamp, Body) VALUES (now(), 'annsecret')")
+    assert refusal(node, "default", "CREATE OR REPLACE TABLE otel_logs ORDER BY Timestamp AS SELECT * FROM otel_logs").code == 359
+    for sql in ("CREATE DATABASE spare", "CREATE TABLE spare.n AS otel_logs", "INSERT INTO spare.n SELECT * FROM otel_logs", "EXCHANGE TABLES spare.n AND otel_logs"):
+        node.query(sql)
+    for sql in ("DROP TABLE spare.n", "TRUNCATE TABLE spare.n", "DROP DATABASE spare"):
+        error = refusal(node, "default", sql)
+        assert error.code == 359 and "tenant 7" in clean(error.body, "default"), sql
+    node.query("DROP TABLE spare.n", max_table_size_to_drop=0)
+
+
+def test_a_truncate_of_all_tables_that_is_denied_empties_none(node):
+    ask(node, "ann", "CREATE TABLE a ORDER BY n AS SELECT 1 AS n")
+    assert refusal(node, "ann", "TRUNCATE ALL TABLES FROM default").code == 497
+    assert ask(node, "ann", "SELECT n FROM a") == "1\n"
+
+
 def test_the_operator_ends_a_mutation_that_holds_a_shared_table(node):
     fill(node)
     listed = "SELECT mutation_id, command FROM system.mutations WHERE table = 'otel_logs' AND NOT is_done"

@@ -49,7 +49,7 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     };
     let all: Vec<(bool, &AlterCommand)> = a.commands.iter().map(|c| (of_rows(c) || clears_rows(c), c)).collect();
     if all.iter().skip(1).any(|(of_rows, _)| !of_rows) {
-        super::tenants::may_define(env, &table)?;
+        super::tenants::may(env, "alter", &table)?;
     }
     // As in ClickHouse: those of one kind that follow each other are done together.
     let mut done = 0;
@@ -119,7 +119,7 @@ fn of_one_kind(env: &Arc<QueryEnv>, table: &TableSchema, commands: &[&AlterComma
 /// Stores what older rows compute of columns that get a TTL by these commands: that hides their values at once. One that
 /// gets another default too is stored afterwards.
 fn store_before_ttl(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&AlterCommand]) -> Result<()> {
-    if !table.columns.iter().any(|c| older_rows::is_computed(table, c)) || tenants::may_define(env, table).is_err() {
+    if !table.columns.iter().any(|c| older_rows::is_computed(table, c)) || tenants::may(env, "alter", table).is_err() {
         return Ok(());
     }
     // What is wrong with them is told where they are carried out.

@@ -4,10 +4,11 @@
 
 use super::{holder, inner_of};
 use crate::exec::QueryEnv;
+use olly_types::catalog::is_shared_table;
 use olly_types::partition::Partitions;
 use olly_types::port::HeldWrites;
 use olly_types::schema::{Engine, TableSchema};
-use olly_types::{Code, Error, Result, TableId};
+use olly_types::{Code, Error, Result, TableId, TenantId};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -30,11 +31,35 @@ pub(super) fn stored_bytes(env: &QueryEnv, table: TableId, which: &Partitions) -
     own.filter(|p| which.has(&p.partition, p.id)).map(|p| p.bytes_on_disk).sum()
 }
 
-/// Refuses to drop what is larger than `max_table_size_to_drop`.
+const TABLE_LIMIT: &str = "max_table_size_to_drop";
+
+/// Refuses to drop what is larger than `max_table_size_to_drop`, and what has rows that nobody can see: those of other tenants in a table
+/// that OTLP has filled under another name.
 pub(super) fn droppable(env: &QueryEnv, table: &TableSchema) -> Result<()> {
+    if !is_shared_table(&table.database, &table.name) {
+        has_no_rows_of_others(env, table)?;
+    }
     let id = inner_of(&*env.shared.catalog, table).map_or(table.id, |inner| inner.id);
     let bytes = all_bytes(env, id);
-    DropLimit::of(env, "max_table_size_to_drop")?.check(&format!("Table {}.{}", table.database, table.name), bytes)
+    DropLimit::of(env, TABLE_LIMIT)?.check(&format!("Table {}.{}", table.database, table.name), bytes)
+}
+
+/// 359 for the operator where other tenants have rows in a table, unless there is no limit to what may be dropped. Who moves to a new
+/// table copies its own rows alone, and finds that the counts agree.
+pub(super) fn has_no_rows_of_others(env: &QueryEnv, table: &TableSchema) -> Result<()> {
+    if !env.session.tenant.tenant.is_operator() || DropLimit::of(env, TABLE_LIMIT)?.most == 0 {
+        return Ok(());
+    }
+    let snapshots = &env.shared.snapshots;
+    let has_rows = |tenant: &TenantId| snapshots.totals(*tenant, table.id).is_none_or(|(rows, _)| rows > 0);
+    let Some(other) = snapshots.tenants(table.id).into_iter().filter(|t| !t.is_operator()).find(has_rows) else {
+        return Ok(());
+    };
+    let text = format!(
+        "Table {} was not dropped: it has rows of tenant {other}, which no query of yours sees or copies. Under {TABLE_LIMIT} = 0 they go too",
+        table.table_ref()
+    );
+    Err(Error::new(Code::TableSizeExceedsMaxDropSizeLimit, text))
 }
 
 /// A setting with the bytes that may be dropped at once; 0 is no limit.

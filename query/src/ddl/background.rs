@@ -8,7 +8,7 @@ use crate::engine::execute::server_env;
 use crate::engine::{Settings, Shared};
 use crate::exec::{Ending, QueryEnv};
 use olly_types::partition::{self, Partitions};
-use olly_types::port::{Merges, PartInfo};
+use olly_types::port::{CatalogView, Merges, PartInfo};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, TableId, TenantId, limits};
 use std::collections::HashMap;
@@ -42,6 +42,11 @@ pub(super) struct Key {
 }
 
 impl Key {
+    /// Its table as the tenant calls it, else by the catalog of `all`: rows stay in one that OTLP has filled when it is renamed.
+    pub fn table(&self, env: &QueryEnv, all: &dyn CatalogView) -> Option<Arc<TableSchema>> {
+        env.shared.catalog.table_by_id(self.table).or_else(|| all.table_by_id(self.table))
+    }
+
     /// The partition as a statement would name it. The values leave the others unread; it is the text that says which parts are meant.
     pub fn meant(&self, table: &TableSchema) -> Meant {
         let typed = partition::values(&self.partition, &table.partition_types()).unwrap_or_default();

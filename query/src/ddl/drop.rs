@@ -1,6 +1,6 @@
 //! DROP, DETACH and TRUNCATE of tables and databases, and the end of a table that another one replaces.
 
-use super::at_stake::{droppable, kept_empty};
+use super::at_stake::{droppable, has_no_rows_of_others, kept_empty};
 use super::turns::{self, Subject, Turn};
 use super::{dependents, holder, is_system, propose, replica, show};
 use crate::bind::table::unknown_table;
@@ -26,6 +26,7 @@ pub(super) fn replaceable(env: &QueryEnv, present: Option<&TableSchema>) -> Resu
     let Some(table) = present else { return Ok(()) };
     let inner = super::inner_of(&*env.shared.catalog, table);
     replica::alone(env, &inner.as_deref().unwrap_or(table).table_ref(), "CREATE OR REPLACE")?;
+    has_no_rows_of_others(env, table)?;
     droppable(env, table)
 }
 
@@ -104,14 +105,12 @@ fn truncate_database(env: &Arc<QueryEnv>, d: &ast::DropStatement, database: &str
         return Ok(());
     };
     let is_wanted = show::like(wanted.as_ref())?;
-    for t in tables.iter().filter(|t| is_wanted(&t.name)) {
-        let own = holder(env, t)?;
-        // Views have the rows of others.
-        if own.view.is_none() {
-            truncate(env, &own)?;
-        }
-    }
-    Ok(())
+    let mut meant = tables.iter().filter(|t| is_wanted(&t.name)).map(|t| holder(env, t)).collect::<Result<Vec<_>>>()?;
+    // Views have the rows of others.
+    meant.retain(|own| own.view.is_none());
+    // A statement that is refused has emptied none.
+    meant.iter().filter(|own| own.engine.has_rows()).try_for_each(|own| may_truncate(env, own))?;
+    meant.iter().try_for_each(|own| truncate(env, own))
 }
 
 fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, name: &ast::TableName) -> Result<()> {
@@ -197,12 +196,17 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
     if rows.engine.has_rows() { truncate(env, &rows) } else { Ok(()) }
 }
 
+fn may_truncate(env: &QueryEnv, table: &TableSchema) -> Result<()> {
+    super::tenants::may(env, "empty", table)?;
+    droppable(env, table)
+}
+
 fn truncate(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<()> {
     if !table.engine.has_rows() {
         let text = format!("Truncate is not supported by storage {}", table.engine.name());
         return Err(Error::new(Code::NotImplemented, text));
     }
-    droppable(env, table)?;
+    may_truncate(env, table)?;
     env.shared.mutations.truncated(env.session.tenant.tenant, table.id);
     env.shared.parts.dropped(env.session.tenant.tenant, table.id, &Partitions::All, false);
     env.shared.runtime.clone().block_on(env.shared.proposer.truncate(table.id))

@@ -2,6 +2,7 @@
 
 use super::{dictionary, mutate};
 use crate::bind::table::find_table;
+use crate::engine::Shared;
 use crate::engine::execute::{Outcome, readonly};
 use crate::exec::QueryEnv;
 use crate::sql::ast;
@@ -9,6 +10,19 @@ use olly_types::port::Merges;
 use olly_types::schema::Engine;
 use olly_types::{Code, Error, Result};
 use std::sync::Arc;
+
+/// Stops or starts the merges of all tables that the user may change, detached ones too. The operator's are those of all tenants: it is
+/// who keeps their rows from a wrong clock.
+fn stop_all(env: &QueryEnv, which: Merges, stops: bool) {
+    let Shared { catalog, proposer, .. } = &**env.shared.of_all.as_ref().unwrap_or(&env.shared);
+    for database in catalog.databases() {
+        let tables = [catalog.tables(&database.name), catalog.detached(&database.name)].concat();
+        for table in tables.iter().filter(|table| mutate::takes_mutations(table).is_ok()) {
+            // A tenant is denied those that it shares.
+            let _ = proposer.stop_merges(table.id, which, stops);
+        }
+    }
+}
 
 /// Commands that are true as soon as they are asked for; all others are refused.
 pub(super) fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
@@ -51,14 +65,11 @@ pub(super) fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
         // Those that fold rows or take expired ones. The store's own go on.
         "STOP MERGES" | "START MERGES" | "STOP TTL MERGES" | "START TTL MERGES" => {
             let which = if s.command.contains(" TTL ") { Merges::OfTtl } else { Merges::All };
-            let meant = if s.target.is_some() { Vec::from_iter(if_there()?) } else { env.shared.catalog.all_tables() };
-            for named in meant {
-                let Ok(own) = mutate::changeable(env, &named) else { continue };
-                let told = env.shared.proposer.stop_merges(own.id, which, s.command.starts_with("STOP "));
-                // Without a name the tables are meant that the user may change.
-                if s.target.is_some() {
-                    told?;
-                }
+            let stops = s.command.starts_with("STOP ");
+            if s.target.is_none() {
+                stop_all(env, which, stops);
+            } else if let Some(own) = if_there()?.and_then(|named| mutate::changeable(env, &named).ok()) {
+                env.shared.proposer.stop_merges(own.id, which, stops)?;
             }
             Ok(Outcome::Done)
         }

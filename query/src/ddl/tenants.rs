@@ -37,12 +37,12 @@ pub(super) fn for_each_tenant(
     Err(Error { code: first.code, class: first.class, message })
 }
 
-/// 497 for another tenant's change of a shared table's definition, before the commands ahead of it have changed any rows.
-pub(super) fn may_define(env: &QueryEnv, table: &TableSchema) -> Result<()> {
+/// 497 for `what` only the operator may do to a shared table, before the steps ahead of it have changed any rows.
+pub(super) fn may(env: &QueryEnv, what: &str, table: &TableSchema) -> Result<()> {
     if env.session.tenant.tenant.is_operator() || !is_shared_table(&table.database, &table.name) {
         return Ok(());
     }
-    Err(denied("alter", &table.database, &table.name))
+    Err(denied(what, &table.database, &table.name))
 }
 
 /// 524 for a definition of a shared table under which the writes or the TTL of another tenant would fail. The operator neither sees
