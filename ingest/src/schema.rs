@@ -458,24 +458,27 @@ fn uuid_of(name: &str) -> u128 {
 
 /// A default table with the retention of `wanted`; None where it has been given that already, or was made by hand.
 fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
-    if present.uuid != wanted.uuid {
+    let keeps_own = || {
         if present.ttl_text != wanted.ttl_text {
-            tracing::warn!(table = &*present.name, kept = %present.ttl_text, configured = %wanted.ttl_text, "the table was made by a statement, and keeps its TTL: ALTER TABLE … MODIFY TTL changes it");
+            tracing::warn!(table = &*present.name, kept = %present.ttl_text, configured = %wanted.ttl_text, "the table keeps its own TTL, by which rows may go sooner or later than configured: ALTER TABLE … MODIFY TTL changes it");
         }
+    };
+    if present.uuid != wanted.uuid {
+        keeps_own();
         return None;
     }
     if present.retention == wanted.retention && !wraps(present, &wanted) {
         return None;
     }
-    let ttl = Ttl { column: present.event_time?, seconds: wanted.ttl?.seconds };
+    let ttl = Ttl { column: present.event_time?, seconds: wanted.ttl.as_ref()?.seconds };
     let version = SchemaVersion(present.version.0 + 1);
     let noted = TableSchema { version, retention: wanted.retention, ..present.clone() };
     // Who raises the retention means no row to go sooner than a statement has said. Earlier versions did not note what it was.
-    let may_be_raised = present.retention < wanted.retention;
     let is_shorter = |own: &Ttl| own.column == ttl.column && own.seconds <= ttl.seconds;
-    if may_be_raised && !present.ttl.as_ref().is_some_and(is_shorter) {
-        tracing::warn!(table = &*present.name, kept = %present.ttl_text, configured = %wanted.ttl_text, "the table keeps its longer TTL: ALTER TABLE … MODIFY TTL shortens it");
-        return Some(noted);
+    if present.retention < wanted.retention && !present.ttl.as_ref().is_some_and(is_shorter) {
+        keeps_own();
+        // One that was raised stays unnoted, so that each start says so.
+        return present.retention.is_none().then_some(noted);
     }
     if present.ttl_text != wanted.ttl_text {
         tracing::warn!(table = &*present.name, from = %present.ttl_text, to = %wanted.ttl_text, "the configured retention has changed");

@@ -195,24 +195,24 @@ pub(crate) fn check_new(env: &Env) -> Result<()> {
 pub(crate) fn remove_spills(env: &Env) -> Result<()> {
     let disk = &*env.disk;
     disk::create_dir_durably(disk, "tmp").map_err(|e| disk_error(&e))?;
-    let removed = disk.list("tmp").and_then(|all| match all.iter().find(|entry| entry.name == "spill") {
-        Some(entry) if entry.is_dir => remove_inside(disk, "tmp/spill"),
-        Some(_) => disk.remove("tmp/spill"),
+    match inside(env, "tmp")?.iter().find(|entry| entry.name == "spill") {
+        Some(entry) if entry.is_dir => empty(env, "tmp/spill"),
+        Some(_) => disk.remove("tmp/spill").map_err(|e| disk_error(&e)),
         None => Ok(()),
-    });
-    removed.map_err(|e| disk_error(&e))
+    }
 }
 
-/// All that a folder holds. Links are not followed.
-fn remove_inside(disk: &dyn olly_env::Disk, dir: &str) -> olly_env::Result<()> {
-    for entry in disk.list(dir)? {
+/// Removes what is [`inside`] of a folder. Links are not followed.
+fn empty(env: &Env, dir: &str) -> Result<()> {
+    for entry in inside(env, dir)? {
         let path = disk::join(dir, &entry.name);
-        if entry.is_dir {
-            remove_inside(disk, &path)?;
-            disk.remove_dir(&path)?;
+        let removed = if entry.is_dir {
+            empty(env, &path)?;
+            env.disk.remove_dir(&path)
         } else {
-            disk.remove(&path)?;
-        }
+            env.disk.remove(&path)
+        };
+        removed.map_err(|e| disk_error(&e))?;
     }
     Ok(())
 }

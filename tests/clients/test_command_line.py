@@ -126,8 +126,10 @@ def test_a_first_start_goes_on_beside_other_files_and_later_ones_remove_spills_a
     assert server.stop() == 0
     for name in ("tmp/notes", "tmp/spill/left"):
         (data / name).write_text("x")
+    (data / "tmp/spill/lost+found").mkdir()
     assert server.start().stop() == 0
     assert (data / "tmp/notes").exists() and not (data / "tmp/spill/left").exists()
+    assert (data / "tmp/spill/lost+found").exists(), "a disk may be mounted there"
     (data / "IDENTITY").unlink()
     assert "IDENTITY is missing" in refused("server", "--data", data, *OFF)
 

@@ -155,6 +155,18 @@ def test_no_alter_takes_a_column_from_under_a_view(own, service):
         assert post(server, "/v1/logs", request)[0] == status
 
 
+def test_nor_does_a_view_come_back_that_has_lost_its_column(own, service):
+    server = own().start()
+    for sql in ("ALTER TABLE otel_logs ADD COLUMN n UInt8", "CREATE MATERIALIZED VIEW v ENGINE = MergeTree ORDER BY () AS SELECT n FROM otel_logs",
+                "DETACH TABLE v", "ALTER TABLE otel_logs DROP COLUMN n"):
+        server.query(sql)
+    with pytest.raises(QueryError, match="Code: 47.*OTLP could not fill default.otel_logs"):
+        server.query("ATTACH TABLE v")
+    server.query("ALTER TABLE otel_logs ADD COLUMN n UInt16")
+    server.query("ATTACH TABLE v")
+    assert post(server, "/v1/logs", logs(service, time.time_ns()).SerializeToString())[0] == 200
+
+
 @pytest.mark.parametrize("broken, mended", [
     ("RENAME DICTIONARY d TO away", "RENAME DICTIONARY away TO d"),
     ("EXCHANGE TABLES target AND other", "EXCHANGE TABLES target AND other"),

@@ -1,6 +1,9 @@
 """Replicated tables of one path on one server: they have the same rows, for as long as any of them is there."""
+from concurrent.futures import ThreadPoolExecutor
+
 import pytest
 
+from lib.holds import held_file
 from lib.server import QueryError
 
 
@@ -38,3 +41,35 @@ def test_replicas_that_are_detached_or_inside_of_a_view_count(own):
     for sql, told in (("TRUNCATE DATABASE b", "is detached"), (f"CREATE TABLE other (d Date) {engine('/t', 4)} TTL d + 1", "Code: 342")):
         with pytest.raises(QueryError, match=told):
             server.query(sql)
+
+
+def test_a_table_that_is_being_filled_gets_no_rows_of_others_to_keep(own):
+    server = own().start()
+    engine = "ENGINE = ReplicatedMergeTree('{}', '{}') ORDER BY n".format
+    failing = "SELECT throwIf(n) AS n FROM file('held.csv', CSV, 'n UInt8')"
+    for name in ("first", "last"):
+        server.query(f"CREATE TABLE {name} (n UInt8) {engine('/p', name)}")
+    server.query("INSERT INTO first VALUES (7)")
+    with ThreadPoolExecutor(1) as pool, held_file(server, "held.csv") as opened:
+        filling = pool.submit(server.query, f"CREATE TABLE filled (n UInt8) {engine('/p', 'filled')} AS {failing}")
+        opened()
+        server.query("DROP TABLE first")
+        with pytest.raises(QueryError, match="is being filled"):
+            server.query("DROP TABLE last")
+    assert filling.exception().code == 395 and server.query("SELECT n FROM last") == "7\n"
+    with ThreadPoolExecutor(1) as pool, held_file(server, "held.csv") as opened:
+        filling = pool.submit(server.query, f"CREATE MATERIALIZED VIEW v {engine('/v', 1)} POPULATE AS SELECT f.n AS n FROM last, ({failing}) AS f")
+        opened()
+        with pytest.raises(QueryError, match="while POPULATE fills it"):
+            server.query(f"CREATE TABLE second (n UInt8) {engine('/v', 2)}")
+    assert filling.exception().code == 395
+
+
+@pytest.mark.parametrize("columns, code", [("b UInt8 DEFAULT 2", 122), ("b UInt8 MATERIALIZED 1", 122), ("b UInt8 DEFAULT 1, CONSTRAINT c CHECK a < 5", 342)])
+def test_a_replica_has_the_defaults_and_constraints_of_the_first(own, columns, code):
+    server = own().start()
+    create = "CREATE TABLE {0} (a UInt8, {1}) ENGINE = ReplicatedMergeTree('/p', '{0}') ORDER BY a".format
+    server.query(create("first", "b UInt8 DEFAULT 1"))
+    with pytest.raises(QueryError, match=f"Code: {code}"):
+        server.query(create("second", columns))
+    server.query(create("second", "b UInt8 DEFAULT (1)"))

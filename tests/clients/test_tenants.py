@@ -502,7 +502,7 @@ def test_also_while_the_table_has_another_name(node):
     ask(node, "ann", "INSERT INTO otel_logs (Timestamp, Body) VALUES (now() - 99, 'debug')")
     ask(node, "ann", "ALTER TABLE otel_logs DELETE WHERE Body = 'none, but the rows are flushed'")
     node.query("RENAME TABLE otel_logs TO old")
-    assert refusal(node, "default", "DROP TABLE IF EMPTY old").code == 692
+    assert refusal(node, "default", "DROP TABLE IF EMPTY old").code == 705
     node.query("SYSTEM START TTL MERGES")
 
     def is_dropped():
@@ -539,18 +539,25 @@ def test_expired_rows_stay_while_they_are_detached_or_the_operator_has_stopped_a
 
 def test_the_move_to_a_new_table_drops_no_rows_of_others_unasked(node):
     ask(node, "ann", "INSERT INTO otel_logs (Timestamp, Body) VALUES (now(), 'annsecret')")
-    assert refusal(node, "default", "CREATE OR REPLACE TABLE otel_logs ORDER BY Timestamp AS SELECT * FROM otel_logs").code == 359
+    for sql in ("CREATE OR REPLACE TABLE otel_logs ORDER BY Timestamp AS SELECT * FROM otel_logs", "DROP TABLE otel_logs"):
+        assert refusal(node, "default", sql).code == 359, sql
     for sql in ("CREATE DATABASE spare", "CREATE TABLE spare.n AS otel_logs", "INSERT INTO spare.n SELECT * FROM otel_logs", "EXCHANGE TABLES spare.n AND otel_logs"):
         node.query(sql)
-    for sql in ("DROP TABLE spare.n", "TRUNCATE TABLE spare.n", "DROP DATABASE spare"):
+    for sql in ("DROP TABLE spare.n", "TRUNCATE TABLE spare.n", "DROP DATABASE spare", "ALTER TABLE spare.n DROP PARTITION ALL"):
         error = refusal(node, "default", sql)
-        assert error.code == 359 and "tenant 7" in clean(error.body, "default"), sql
+        assert error.code == 359 and "other tenants" in clean(error.body, "default"), sql
+    node.query("ALTER TABLE spare.n DETACH PARTITION ALL")
+    for sql in ("DROP TABLE IF EMPTY spare.n", "ALTER TABLE spare.n DROP DETACHED PARTITION ALL"):
+        assert refusal(node, "default", sql, allow_drop_detached=1).code == 359, sql
     node.query("DROP TABLE spare.n", max_table_size_to_drop=0)
 
 
-def test_a_truncate_of_all_tables_that_is_denied_empties_none(node):
-    ask(node, "ann", "CREATE TABLE a ORDER BY n AS SELECT 1 AS n")
-    assert refusal(node, "ann", "TRUNCATE ALL TABLES FROM default").code == 497
+@pytest.mark.parametrize("sql", ["TRUNCATE ALL TABLES FROM default", "TRUNCATE DATABASE default", "DROP DATABASE default"])
+def test_a_statement_on_all_tables_that_is_denied_changes_none(node, sql):
+    ask(node, "ann", "CREATE TABLE a ENGINE = ReplicatedMergeTree('/p', '1') ORDER BY n AS SELECT 1 AS n")
+    ask(node, "ann", "CREATE DATABASE other")
+    ask(node, "ann", "CREATE TABLE other.b (n UInt8) ENGINE = ReplicatedMergeTree('/p', '2') ORDER BY n")
+    assert refusal(node, "ann", sql).code == 497
     assert ask(node, "ann", "SELECT n FROM a") == "1\n"
 
 

@@ -118,8 +118,10 @@ impl From<Error> for Failure {
             )
             | (Class::Reject, Code::NotEnoughSpace | Code::MemoryLimitExceeded) => Failure::overloaded(e.to_string()),
             (Class::Retry | Class::Fatal, _) => Failure::unavailable(e.to_string()),
-            // Dropped a moment ago: the sender is not at fault, and keeps its rows.
-            (Class::Reject, Code::UnknownTable) => Failure::unavailable(e.to_string()),
+            // A name is missing, be it in the source of a dictionary that a default reads. No value causes that: the sender keeps its rows.
+            (Class::Reject, Code::UnknownTable | Code::NoSuchColumnInTable | Code::UnknownIdentifier) => {
+                Failure::unavailable(e.to_string())
+            }
             (Class::Reject, Code::LogicalError) => Failure {
                 outcome: Outcome::Failed,
                 ..Failure::malformed(e.to_string()).with(StatusCode::INTERNAL_SERVER_ERROR, tonic::Code::Internal)

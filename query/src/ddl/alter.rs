@@ -45,7 +45,8 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     let detaches = a.commands.iter().any(|c| matches!(c, AlterCommand::DetachPartition { .. }));
     let clears_rows = |command: &AlterCommand| {
         let AlterCommand::ClearColumn { column, .. } = command else { return false };
-        detaches || is_cleared_by_rows(env, &table, &column.value)
+        super::alter_engine::supported(table.engine, command).is_ok()
+            && (detaches || is_cleared_by_rows(env, &table, &column.value))
     };
     let all: Vec<(bool, &AlterCommand)> = a.commands.iter().map(|c| (of_rows(c) || clears_rows(c), c)).collect();
     if all.iter().skip(1).any(|(of_rows, _)| !of_rows) {

@@ -6,9 +6,9 @@ use super::{holder, inner_of};
 use crate::exec::QueryEnv;
 use olly_types::catalog::is_shared_table;
 use olly_types::partition::Partitions;
-use olly_types::port::HeldWrites;
+use olly_types::port::{HeldWrites, PartInfo};
 use olly_types::schema::{Engine, TableSchema};
-use olly_types::{Code, Error, Result, TableId, TenantId};
+use olly_types::{Code, Error, Result, TableId};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -32,31 +32,45 @@ pub(super) fn stored_bytes(env: &QueryEnv, table: TableId, which: &Partitions) -
 }
 
 const TABLE_LIMIT: &str = "max_table_size_to_drop";
+pub(super) const PARTITION_LIMIT: &str = "max_partition_size_to_drop";
 
-/// Refuses to drop what is larger than `max_table_size_to_drop`, and what has rows that nobody can see: those of other tenants in a table
-/// that OTLP has filled under another name.
+/// Refuses to drop what is larger than `max_table_size_to_drop`, or has [rows of other tenants](no_rows_of_others).
 pub(super) fn droppable(env: &QueryEnv, table: &TableSchema) -> Result<()> {
-    if !is_shared_table(&table.database, &table.name) {
-        has_no_rows_of_others(env, table)?;
-    }
+    within_limit(env, table).and_then(|()| no_rows_of_others(env, table, TABLE_LIMIT))
+}
+
+/// The same for TRUNCATE, which is meant to take [those that tenants see](no_unseen_rows).
+pub(super) fn truncatable(env: &QueryEnv, table: &TableSchema) -> Result<()> {
+    super::tenants::may(env, "empty", table)?;
+    within_limit(env, table).and_then(|()| no_unseen_rows(env, table, TABLE_LIMIT))
+}
+
+fn within_limit(env: &QueryEnv, table: &TableSchema) -> Result<()> {
     let id = inner_of(&*env.shared.catalog, table).map_or(table.id, |inner| inner.id);
     let bytes = all_bytes(env, id);
     DropLimit::of(env, TABLE_LIMIT)?.check(&format!("Table {}.{}", table.database, table.name), bytes)
 }
 
-/// 359 for the operator where other tenants have rows in a table, unless there is no limit to what may be dropped. Who moves to a new
-/// table copies its own rows alone, and finds that the counts agree.
-pub(super) fn has_no_rows_of_others(env: &QueryEnv, table: &TableSchema) -> Result<()> {
-    if !env.session.tenant.tenant.is_operator() || DropLimit::of(env, TABLE_LIMIT)?.most == 0 {
+/// [`no_rows_of_others`] in a table that OTLP has filled under another name.
+pub(super) fn no_unseen_rows(env: &QueryEnv, table: &TableSchema, limit: &'static str) -> Result<()> {
+    if is_shared_table(&table.database, &table.name) { Ok(()) } else { no_rows_of_others(env, table, limit) }
+}
+
+/// 359 for the operator where other tenants have rows in a table or its detached parts, unless the setting `limit` is 0. Who moves
+/// to a new table copies its own rows alone, and finds that the counts agree.
+fn no_rows_of_others(env: &QueryEnv, table: &TableSchema, limit: &'static str) -> Result<()> {
+    if !env.session.tenant.tenant.is_operator() || DropLimit::of(env, limit)?.most == 0 {
         return Ok(());
     }
     let snapshots = &env.shared.snapshots;
-    let has_rows = |tenant: &TenantId| snapshots.totals(*tenant, table.id).is_none_or(|(rows, _)| rows > 0);
-    let Some(other) = snapshots.tenants(table.id).into_iter().filter(|t| !t.is_operator()).find(has_rows) else {
+    let is_of_others = |part: &PartInfo| part.tenant.map_or(!part.lost, |sole| !sole.is_operator());
+    if snapshots.tenants(table.id).iter().all(|tenant| tenant.is_operator())
+        && !snapshots.detached_parts().iter().any(|part| part.table == table.id && is_of_others(part))
+    {
         return Ok(());
-    };
+    }
     let text = format!(
-        "Table {} was not dropped: it has rows of tenant {other}, which no query of yours sees or copies. Under {TABLE_LIMIT} = 0 they go too",
+        "Nothing was dropped: {} has rows of other tenants, which no query of yours sees or copies. Under {limit} = 0 they go too",
         table.table_ref()
     );
     Err(Error::new(Code::TableSizeExceedsMaxDropSizeLimit, text))

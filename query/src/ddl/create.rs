@@ -82,6 +82,9 @@ fn attach(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome> {
     if c.if_not_exists && env.shared.catalog.table(&database, &name).is_some() {
         return Ok(Outcome::Done);
     }
+    if let Some(view) = env.shared.catalog.detached(&database).iter().find(|t| t.name == name) {
+        super::dependents::keeps_otlp(env, view)?;
+    }
     let table = TableRef { database, name };
     propose(env, CatalogCommand::DetachTable { table, back: true }).map_err(|e| match e.code {
         Code::UnknownTable => Error { code: Code::CannotGetCreateTableQuery, ..e },
@@ -132,6 +135,7 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
         return in_place_of(env, turn, present.map(|t| t.table_ref()), vec![created(schema, c.if_not_exists)]);
     }
     replaceable(env, present.as_deref())?;
+    not_detached(env, &database, name)?;
     // Readers see the table with all of its rows, or none of it.
     let wanted = schema.table_ref();
     let unfinished = TableSchema { name: unfinished_name(), ..schema };
@@ -157,6 +161,12 @@ pub(super) fn place(env: &Arc<QueryEnv>, database: &str, name: &str) -> Result<O
 /// Whether a table that was detached has the name.
 pub(super) fn is_detached(env: &QueryEnv, database: &str, name: &str) -> bool {
     env.shared.catalog.detached(database).iter().any(|t| *t.name == *name)
+}
+
+/// 57 where one has, for a statement that stores rows before it takes the name.
+pub(super) fn not_detached(env: &QueryEnv, database: &str, name: &str) -> Result<()> {
+    let text = || format!("Table {database}.{name} already exists (detached)");
+    if is_detached(env, database, name) { Err(Error::new(Code::TableAlreadyExists, text())) } else { Ok(()) }
 }
 
 /// Inserts a query's rows.

@@ -1,6 +1,6 @@
 //! DROP, DETACH and TRUNCATE of tables and databases, and the end of a table that another one replaces.
 
-use super::at_stake::{droppable, has_no_rows_of_others, kept_empty};
+use super::at_stake::{droppable, kept_empty, truncatable};
 use super::turns::{self, Subject, Turn};
 use super::{dependents, holder, is_system, propose, replica, show};
 use crate::bind::table::unknown_table;
@@ -26,7 +26,6 @@ pub(super) fn replaceable(env: &QueryEnv, present: Option<&TableSchema>) -> Resu
     let Some(table) = present else { return Ok(()) };
     let inner = super::inner_of(&*env.shared.catalog, table);
     replica::alone(env, &inner.as_deref().unwrap_or(table).table_ref(), "CREATE OR REPLACE")?;
-    has_no_rows_of_others(env, table)?;
     droppable(env, table)
 }
 
@@ -77,6 +76,7 @@ pub(super) fn drop_objects(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Resul
 /// Fails where a table of a database may not go, and gives replicas elsewhere their rows.
 fn before_emptying(env: &Arc<QueryEnv>, database: &str) -> Result<()> {
     let tables = env.shared.catalog.tables(database);
+    tables.iter().try_for_each(|t| super::tenants::may(env, "drop", t))?;
     tables.iter().chain(&env.shared.catalog.detached(database)).try_for_each(|t| droppable(env, t))?;
     dependents::none_of(env, &tables)?;
     replica::leave_database(env, database)
@@ -108,8 +108,9 @@ fn truncate_database(env: &Arc<QueryEnv>, d: &ast::DropStatement, database: &str
     let mut meant = tables.iter().filter(|t| is_wanted(&t.name)).map(|t| holder(env, t)).collect::<Result<Vec<_>>>()?;
     // Views have the rows of others.
     meant.retain(|own| own.view.is_none());
-    // A statement that is refused has emptied none.
-    meant.iter().filter(|own| own.engine.has_rows()).try_for_each(|own| may_truncate(env, own))?;
+    // Rights and limits are asked before any is emptied. An engine without rows is an error, in ClickHouse too, but spares no other.
+    meant.sort_by_key(|own| !own.engine.has_rows());
+    meant.iter().filter(|own| own.engine.has_rows()).try_for_each(|own| truncatable(env, own))?;
     meant.iter().try_for_each(|own| truncate(env, own))
 }
 
@@ -196,17 +197,12 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
     if rows.engine.has_rows() { truncate(env, &rows) } else { Ok(()) }
 }
 
-fn may_truncate(env: &QueryEnv, table: &TableSchema) -> Result<()> {
-    super::tenants::may(env, "empty", table)?;
-    droppable(env, table)
-}
-
 fn truncate(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<()> {
     if !table.engine.has_rows() {
         let text = format!("Truncate is not supported by storage {}", table.engine.name());
         return Err(Error::new(Code::NotImplemented, text));
     }
-    may_truncate(env, table)?;
+    truncatable(env, table)?;
     env.shared.mutations.truncated(env.session.tenant.tenant, table.id);
     env.shared.parts.dropped(env.session.tenant.tenant, table.id, &Partitions::All, false);
     env.shared.runtime.clone().block_on(env.shared.proposer.truncate(table.id))

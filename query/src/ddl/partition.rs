@@ -205,6 +205,9 @@ fn change(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::Partition, 
             }
         }
     }
+    if matches!(change, PartitionChange::Drop | PartitionChange::DropDetached) {
+        at_stake::no_unseen_rows(env, table, at_stake::PARTITION_LIMIT)?;
+    }
     if live {
         droppable(env, table, &which)?;
     }
@@ -243,7 +246,7 @@ fn none_lost(env: &QueryEnv, table: &TableSchema, live: bool) -> Result<()> {
 
 /// Refuses to take partitions away that are larger than `max_partition_size_to_drop`. The caller has not settled the table.
 fn droppable(env: &QueryEnv, table: &TableSchema, which: &Partitions) -> Result<()> {
-    let limit = DropLimit::of(env, "max_partition_size_to_drop")?;
+    let limit = DropLimit::of(env, at_stake::PARTITION_LIMIT)?;
     let all = at_stake::all_bytes(env, table.id);
     if limit.allows(all) {
         return Ok(());

@@ -26,14 +26,12 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
             let mut following = Vec::new();
             let (tables, owners) = (env.shared.catalog.tables(&from), replica::owners(env, |_| true));
             super::dependents::none_of_each(env, &tables)?;
-            for table in &tables {
-                following.extend(dictionary::moved_to(env, table, &to)?.map(|next| redefinition(table, next)));
-            }
-            for table in
-                tables.into_iter().chain(env.shared.catalog.detached(&from)).filter(|t| owners.contains(&t.table_ref()))
-            {
-                let name = TableRef { database: Arc::clone(&to), name: Arc::clone(&table.name) };
-                following.extend(replica::following(env, &table.table_ref(), &replica::named(&table, &name)));
+            for table in tables.into_iter().chain(env.shared.catalog.detached(&from)) {
+                following.extend(dictionary::moved_to(env, &table, &to)?.map(|next| redefinition(&table, next)));
+                if owners.contains(&table.table_ref()) {
+                    let name = TableRef { database: Arc::clone(&to), name: Arc::clone(&table.name) };
+                    following.extend(replica::following(env, &table.table_ref(), &replica::named(&table, &name)));
+                }
             }
             propose(env, replica::together(following, CatalogCommand::RenameDatabase { from, to }))?;
         }

@@ -2,12 +2,14 @@
 //!
 //! Invariant: all have the same columns and clauses, and the rows are there as long as any of them.
 
+use super::create::is_unfinished;
+use super::function::is_same_key;
 use super::{propose, redefinition};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, ExprKind, Literal};
 use crate::sql::expression_of;
 use olly_types::catalog::CatalogCommand;
-use olly_types::schema::{TableRef, TableSchema, ViewDef};
+use olly_types::schema::{ColumnDef, ConstraintDef, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -72,8 +74,14 @@ pub(super) fn joined(env: &QueryEnv, schema: TableSchema) -> Result<TableSchema>
         }
     }
     let Some(owner) = owner else { return Ok(schema) };
-    let columns = |t: &TableSchema| -> Vec<_> { t.declared().map(|c| (Arc::clone(&c.name), c.ty.clone())).collect() };
-    if columns(&owner) != columns(&schema) {
+    if env.shared.catalog.leading_to(&owner.database, &owner.name).iter().any(|view| is_unfinished(&view.name)) {
+        return Err(Error::unsupported(format!("a new replica of {} while POPULATE fills it", owner.table_ref())));
+    }
+    let is_alike = |(a, b): (&ColumnDef, &ColumnDef)| {
+        (&a.name, &a.ty, a.default_kind) == (&b.name, &b.ty, b.default_kind)
+            && is_same_key(a.default.as_deref().unwrap_or_default(), b.default.as_deref().unwrap_or_default())
+    };
+    if owner.declared().count() != schema.declared().count() || !owner.declared().zip(schema.declared()).all(is_alike) {
         let text = format!("Table columns structure in ZooKeeper is different from local table structure ({path})");
         return Err(Error::new(Code::IncompatibleColumns, text));
     }
@@ -85,8 +93,13 @@ pub(super) fn joined(env: &QueryEnv, schema: TableSchema) -> Result<TableSchema>
     let expiring = |t: &TableSchema| t.declared().map(|c| c.ttl.clone()).collect::<Vec<_>>();
     let keeps_alike =
         marks(&owner) == marks(&schema) && owner.ttl_text == schema.ttl_text && expiring(&owner) == expiring(&schema);
-    if owner.engine != schema.engine || !keeps_alike || !keys.iter().all(|(a, b)| super::function::is_same_key(a, b)) {
-        let text = format!("Existing table metadata in ZooKeeper differs in keys, engine or TTL ({path})");
+    let checks = |t: &TableSchema, c: &ConstraintDef| {
+        t.constraints.iter().any(|own| own.assume == c.assume && is_same_key(&own.expression, &c.expression))
+    };
+    let checks_alike =
+        owner.constraints.iter().all(|c| checks(&schema, c)) && schema.constraints.iter().all(|c| checks(&owner, c));
+    if owner.engine != schema.engine || !keeps_alike || !checks_alike || !keys.iter().all(|(a, b)| is_same_key(a, b)) {
+        let text = format!("Existing table metadata in ZooKeeper differs in keys, engine, TTL or constraints ({path})");
         return Err(Error::new(Code::MetadataMismatch, text));
     }
     Ok(standing_for(&owner, &schema))
@@ -158,11 +171,15 @@ pub(super) fn left_to_others(env: &Arc<QueryEnv>, table: &TableSchema) -> Result
     if !table.engine.is_replicated() || table.view.is_some() {
         return Ok(false);
     }
-    let (old, others) = (table.table_ref(), others(env, &table.table_ref()));
+    let (old, mut others) = (table.table_ref(), others(env, &table.table_ref()));
+    // One that is being filled goes where that fails, and would take the rows along.
+    let is_unfit = |t: &TableSchema| t.detached || is_unfinished(&t.name);
+    others.sort_by_key(|t| is_unfit(t));
     let Some(heir) = others.first() else { return Ok(false) };
     let new = heir.table_ref();
-    if heir.detached {
-        return Err(Error::unsupported(format!("DROP of {old} while its only replica {new} is detached")));
+    if is_unfit(heir) {
+        let state = if heir.detached { "detached" } else { "being filled" };
+        return Err(Error::unsupported(format!("DROP of {old} while its only replica {new} is {state}")));
     }
     let drop =
         CatalogCommand::DropTable { database: Arc::clone(&new.database), name: Arc::clone(&new.name), if_exists: true };

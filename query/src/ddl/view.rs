@@ -143,6 +143,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
         steps.push(created(schema));
         return in_place_of(env, turn, replaced, steps);
     };
+    super::create::not_detached(env, &database, name)?;
     let names = ast::InsertColumns::List(given.iter().map(|c| ast::Ident::new(&*c.name)).collect());
     // Names mean for the rows from before what they will for later ones.
     let query = query_of(&schema)?;
@@ -330,7 +331,7 @@ pub(super) fn modify_query(env: &Arc<QueryEnv>, t: &mut TableSchema, query: &ast
     if own.inner_engine.is_none() {
         t.columns = given;
     }
-    Ok(())
+    super::dependents::not_its_own(env, t, true)
 }
 
 /// Fails where a table has not a column that a view gives, or no conversion to it, as each INSERT into the table that is followed would.
