@@ -1,10 +1,15 @@
-//! The default tables of OpenTelemetry data (DESIGN D10): those of the Collector's ClickHouse exporter, and their
-//! creation at the first start.
+//! The default tables of OpenTelemetry data (DESIGN D10): those of the Collector's ClickHouse exporter.
 //!
 //! Invariant: the order of a table's columns here is the order in which its decoder gives arrays.
 
-use olly_types::catalog::{CatalogCommand, Database};
-use olly_types::port::{CatalogView, Proposer};
+mod retention;
+
+pub(crate) use retention::create_missing;
+pub use retention::{Retention, ensure_schema};
+
+use retention::ttl_text;
+
+use olly_types::port::CatalogView;
 use olly_types::schema::{ColumnDef, Role, TableSchema, Ttl};
 use olly_types::{Code, ColumnId, Error, Result, SchemaVersion, TableId, Type, hash};
 use std::sync::{Arc, OnceLock};
@@ -31,40 +36,6 @@ pub struct TableDef {
     pub event_time: &'static str,
     pub routing: &'static [&'static str],
     pub retention: fn(&Retention) -> i64,
-}
-
-/// How long rows are kept, in seconds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Retention {
-    pub logs: i64,
-    pub traces: i64,
-    pub metrics: i64,
-}
-
-impl Retention {
-    /// What the default tables of each signal were given last: those that have their names, else those that are detached or renamed.
-    /// The default where all of them are gone.
-    pub fn noted(catalog: &dyn CatalogView) -> Retention {
-        let all = [catalog.all_tables(), catalog.detached(DATABASE)].concat();
-        let of = |tables: &[&TableDef], default: i64| {
-            let own = all.iter().filter(|t| tables.iter().any(|def| t.uuid == uuid_of(def.name)));
-            let named = tables.iter().filter_map(|def| catalog.table(DATABASE, def.name)?.retention);
-            named.max().or_else(|| own.filter_map(|t| t.retention).max()).unwrap_or(default)
-        };
-        let ([logs, traces, trace_ids, metrics @ ..], default) = (TABLES, Retention::default());
-        Retention {
-            logs: of(&[logs], default.logs),
-            traces: of(&[traces, trace_ids], default.traces),
-            metrics: of(&metrics, default.metrics),
-        }
-    }
-}
-
-impl Default for Retention {
-    fn default() -> Self {
-        const MONTH: i64 = 30 * 86_400;
-        Retention { logs: MONTH, traces: MONTH, metrics: MONTH }
-    }
 }
 
 const ZSTD: &str = "ZSTD(1)";
@@ -336,6 +307,16 @@ impl TableDef {
         })
     }
 
+    /// Whether the server has made a table of this, whatever it is called by now.
+    fn is_origin_of(&self, table: &TableSchema) -> bool {
+        table.uuid == uuid_of(self.name)
+    }
+
+    /// Whether a table has this one's name, whoever has made it.
+    fn names(&self, table: &TableSchema) -> bool {
+        &*table.database == DATABASE && &*table.name == self.name
+    }
+
     /// Types of the columns, parsed once.
     fn types(&'static self) -> Result<&'static [Type]> {
         static PARSED: OnceLock<Vec<(&'static str, Vec<Type>)>> = OnceLock::new();
@@ -399,7 +380,7 @@ impl TableDef {
 /// Refuses (524) a new definition for a table that OTLP fills, if it could not fill that one. Who made the table does not matter; one
 /// that only has the name, with other columns or keys, is left to its owner.
 pub fn check_alter(table: &TableSchema, next: &TableSchema) -> Result<()> {
-    let named = TABLES.iter().copied().find(|def| &*table.database == DATABASE && &*table.name == def.name);
+    let named = TABLES.iter().copied().find(|def| def.names(table));
     let Some(def) = named else { return Ok(()) };
     let types = def.types()?;
     if def.ids_in(table, types).is_err() {
@@ -422,122 +403,11 @@ pub fn check_alter(table: &TableSchema, next: &TableSchema) -> Result<()> {
     Ok(())
 }
 
-/// The longest retention that is added to a DateTime, which ends in 2106: a sum beyond that wraps into the past, and its row would go.
-const NARROW_RETENTION: i64 = 30 * 365 * 86_400;
-
-/// `TTL` as the exporter writes it.
-fn ttl_text(column: &str, seconds: i64) -> String {
-    let time =
-        if seconds > NARROW_RETENTION { format!("toDateTime64({column}, 0)") } else { format!("toDateTime({column})") };
-    format!("{time} + {}", interval_text(seconds))
-}
-
-fn interval_text(seconds: i64) -> String {
-    let (unit, n) = match seconds {
-        s if s % 86_400 == 0 => ("Day", s / 86_400),
-        s if s % 3_600 == 0 => ("Hour", s / 3_600),
-        s if s % 60 == 0 => ("Minute", s / 60),
-        s => ("Second", s),
-    };
-    format!("toInterval{unit}({n})")
-}
-
-/// Whether a table has the long retention of `wanted` as earlier versions wrote it: added to a DateTime, where it may wrap.
-fn wraps(present: &TableSchema, wanted: &TableSchema) -> bool {
-    let Some(ttl) = wanted.ttl.as_ref().filter(|ttl| ttl.seconds > NARROW_RETENTION) else { return false };
-    let Some(time) = wanted.column(ttl.column) else { return false };
-    present.ttl_text == format!("toDateTime({}) + {}", time.name, interval_text(ttl.seconds))
-}
-
 /// A table's UUID, the same in every cluster: a hash of the name in the form of version 8 (RFC 9562).
 fn uuid_of(name: &str) -> u128 {
     let mut h = hash::content_hash(format!("{DATABASE}.{name}").as_bytes());
     h &= !(0xf << 76) & !(0b11 << 62);
     h | 8 << 76 | 0b10 << 62
-}
-
-/// A default table with the retention of `wanted`; None where it has been given that already, or was made by hand.
-fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
-    let keeps_own = || {
-        if present.ttl_text != wanted.ttl_text {
-            tracing::warn!(table = &*present.name, kept = %present.ttl_text, configured = %wanted.ttl_text, "the table keeps its own TTL, by which rows may go sooner or later than configured: ALTER TABLE … MODIFY TTL changes it");
-        }
-    };
-    if present.uuid != wanted.uuid {
-        keeps_own();
-        return None;
-    }
-    if present.retention == wanted.retention && !wraps(present, &wanted) {
-        return None;
-    }
-    let ttl = Ttl { column: present.event_time?, seconds: wanted.ttl.as_ref()?.seconds };
-    let version = SchemaVersion(present.version.0 + 1);
-    let noted = TableSchema { version, retention: wanted.retention, ..present.clone() };
-    // Who raises the retention means no row to go sooner than a statement has said. Earlier versions did not note what it was.
-    let is_shorter = |own: &Ttl| own.column == ttl.column && own.seconds <= ttl.seconds;
-    if present.retention < wanted.retention && !present.ttl.as_ref().is_some_and(is_shorter) {
-        keeps_own();
-        // One that was raised stays unnoted, so that each start says so.
-        return present.retention.is_none().then_some(noted);
-    }
-    if present.ttl_text != wanted.ttl_text {
-        tracing::warn!(table = &*present.name, from = %present.ttl_text, to = %wanted.ttl_text, "the configured retention has changed");
-    }
-    Some(TableSchema {
-        ttl: Some(ttl),
-        earlier_ttls: Vec::new(),
-        grouped_mark: None,
-        ttl_text: wanted.ttl_text,
-        ..noted
-    })
-}
-
-/// For a start: gives the default tables that are there the configured retention, and [creates the others](create_missing). A table of
-/// this name that was made by hand keeps what it has, and a TTL that a statement gave holds until the configuration changes.
-///
-/// # Errors
-/// [`Code::NotEnoughSpace`]: the disk is too full to create tables. The others have their retention, which may give space back.
-pub async fn ensure_schema(proposer: &dyn Proposer, catalog: &dyn CatalogView, retention: &Retention) -> Result<()> {
-    for def in TABLES {
-        if let Some(present) = catalog.table(DATABASE, def.name)
-            && let Some(table) = retained(&present, def.schema(retention)?)
-        {
-            proposer.ddl(CatalogCommand::AlterTable { table: Box::new(table) }).await?;
-        }
-    }
-    create_missing(proposer, catalog, retention).await
-}
-
-/// Creates the default tables that are missing; returns when all data groups know them. The others stay as they are: one may have come
-/// back under its name with another retention than this start has.
-pub(crate) async fn create_missing(
-    proposer: &dyn Proposer,
-    catalog: &dyn CatalogView,
-    retention: &Retention,
-) -> Result<()> {
-    if catalog.database(DATABASE).is_none() {
-        let name: Arc<str> = DATABASE.into();
-        let database = Database { name, uuid: uuid_of(""), ..Database::default() };
-        proposer
-            .ddl(CatalogCommand::CreateDatabase {
-                name: database.name,
-                uuid: database.uuid,
-                if_not_exists: true,
-                comment: database.comment,
-                engine: database.engine,
-                settings: database.settings,
-            })
-            .await?;
-    }
-    // One that was detached keeps its name, and its signal waits for it.
-    let detached = catalog.detached(DATABASE);
-    let is_missing = |name: &str| catalog.table(DATABASE, name).is_none() && detached.iter().all(|t| *t.name != *name);
-    for def in TABLES.into_iter().filter(|def| is_missing(def.name)) {
-        proposer
-            .ddl(CatalogCommand::CreateTable { table: Box::new(def.schema(retention)?), if_not_exists: true })
-            .await?;
-    }
-    Ok(())
 }
 
 #[cfg(test)]
@@ -551,27 +421,6 @@ mod tests {
             (names.as_slice(), DATABASE),
             (olly_types::catalog::SHARED_TABLES, olly_types::catalog::SHARED_DATABASE)
         );
-    }
-
-    #[test]
-    fn a_table_of_an_earlier_version_loses_no_rows_to_the_configuration() {
-        let of = |logs| LOGS.schema(&Retention { logs, ..Default::default() }).unwrap();
-        let seconds = |t: &TableSchema| (t.ttl.as_ref().unwrap().seconds, t.retention);
-        let earlier = TableSchema { retention: None, ..of(900) };
-        assert_eq!(seconds(&retained(&earlier, of(1000)).unwrap()), (1000, Some(1000)));
-        let kept = retained(&earlier, of(60)).unwrap();
-        assert_eq!((seconds(&kept), &kept.ttl_text), ((900, Some(60)), &earlier.ttl_text));
-        assert!(retained(&kept, of(60)).is_none());
-        assert_eq!(seconds(&retained(&kept, of(120)).unwrap()), (120, Some(120)));
-    }
-
-    #[test]
-    fn a_retention_that_an_earlier_version_let_wrap_is_written_anew() {
-        let wanted = || LOGS.schema(&Retention { logs: 36_500 * 86_400, ..Default::default() }).unwrap();
-        let earlier = TableSchema { ttl_text: "toDateTime(Timestamp) + toIntervalDay(36500)".into(), ..wanted() };
-        let anew = retained(&earlier, wanted()).unwrap();
-        assert_eq!(anew.ttl_text, "toDateTime64(Timestamp, 0) + toIntervalDay(36500)");
-        assert!(retained(&anew, wanted()).is_none());
     }
 
     #[test]

@@ -155,32 +155,25 @@ def test_no_alter_takes_a_column_from_under_a_view(own, service):
         assert post(server, "/v1/logs", request)[0] == status
 
 
-def test_nor_does_a_view_come_back_that_has_lost_its_column(own, service):
-    server = own().start()
-    for sql in ("ALTER TABLE otel_logs ADD COLUMN n UInt8", "CREATE MATERIALIZED VIEW v ENGINE = MergeTree ORDER BY () AS SELECT n FROM otel_logs",
-                "DETACH TABLE v", "ALTER TABLE otel_logs DROP COLUMN n"):
-        server.query(sql)
-    with pytest.raises(QueryError, match="Code: 47.*OTLP could not fill default.otel_logs"):
-        server.query("ATTACH TABLE v")
-    server.query("ALTER TABLE otel_logs ADD COLUMN n UInt16")
-    server.query("ATTACH TABLE v")
-    assert post(server, "/v1/logs", logs(service, time.time_ns()).SerializeToString())[0] == 200
-
-
 @pytest.mark.parametrize("broken, mended", [
     ("RENAME DICTIONARY d TO away", "RENAME DICTIONARY away TO d"),
+    ("ALTER TABLE target ADD COLUMN more UInt8 DEFAULT dictHas('e', 'a'); DETACH DICTIONARY e", "ATTACH DICTIONARY e"),
+    ("ALTER TABLE otel_logs ADD COLUMN more UInt8 DEFAULT dictHas('e', Body); DETACH DICTIONARY e", "ATTACH DICTIONARY e"),
+    ("ALTER TABLE otel_logs ADD CONSTRAINT c CHECK NOT dictHas('e', Body); DETACH DICTIONARY e", "ATTACH DICTIONARY e"),
     ("EXCHANGE TABLES target AND other", "EXCHANGE TABLES target AND other"),
     ("CREATE MATERIALIZED VIEW back TO target AS SELECT n FROM target", "DROP VIEW back"),
 ])
-def test_the_sender_keeps_its_rows_while_a_view_would_fail_for_any(own, service, broken, mended):
+def test_the_sender_keeps_its_rows_while_a_definition_would_fail_for_any(own, service, broken, mended):
     server = own().start()
-    for sql in ("CREATE TABLE words (k String) ORDER BY k", "CREATE DICTIONARY d (k String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'words')) LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0)",
+    dictionary = "CREATE DICTIONARY {} (k String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'words')) LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0)".format
+    for sql in ("CREATE TABLE words (k String) ORDER BY k", dictionary("d"), dictionary("e"),
                 "CREATE TABLE target (n UInt8) ORDER BY ()", "CREATE TABLE other (n Array(UInt8)) ORDER BY ()",
                 "CREATE MATERIALIZED VIEW v TO target AS SELECT dictHas('d', Body) AS n FROM otel_logs"):
         server.query(sql)
     request = logs(service, time.time_ns()).SerializeToString()
     for change, status in ((broken, 503), (mended, 200)):
-        server.query(change)
+        for sql in change.split(";"):
+            server.query(sql)
         assert post(server, "/v1/logs", request)[0] == status
     assert server.query("SELECT (SELECT count() FROM otel_logs), count() FROM target") == "1\t1\n"
 

@@ -1,10 +1,11 @@
 """Replicated tables of one path on one server: they have the same rows, for as long as any of them is there."""
+import contextlib
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from lib.holds import held_file
 from lib.server import QueryError
+from lib.wait import until
 
 
 def test_replicas_keep_their_rows(own):
@@ -46,23 +47,28 @@ def test_replicas_that_are_detached_or_inside_of_a_view_count(own):
 def test_a_table_that_is_being_filled_gets_no_rows_of_others_to_keep(own):
     server = own().start()
     engine = "ENGINE = ReplicatedMergeTree('{}', '{}') ORDER BY n".format
-    failing = "SELECT throwIf(n) AS n FROM file('held.csv', CSV, 'n UInt8')"
+    endless = "SELECT toUInt8(sum(sipHash64(number))) AS n FROM last, numbers(1000000000000) AS endless"
+
+    @contextlib.contextmanager
+    def filling(sql):
+        with ThreadPoolExecutor(1) as pool:
+            done = pool.submit(server.query, sql, query_id="fills")
+            try:
+                until(lambda: done.done() or server.query("SELECT 1 FROM system.processes WHERE query_id = 'fills' AND read_rows > 1"))
+                yield
+            finally:
+                server.query("KILL QUERY WHERE query_id = 'fills'")
+        assert done.exception().code == 394
     for name in ("first", "last"):
         server.query(f"CREATE TABLE {name} (n UInt8) {engine('/p', name)}")
     server.query("INSERT INTO first VALUES (7)")
-    with ThreadPoolExecutor(1) as pool, held_file(server, "held.csv") as opened:
-        filling = pool.submit(server.query, f"CREATE TABLE filled (n UInt8) {engine('/p', 'filled')} AS {failing}")
-        opened()
+    with filling(f"CREATE TABLE filled (n UInt8) {engine('/p', 'filled')} AS {endless}"):
         server.query("DROP TABLE first")
         with pytest.raises(QueryError, match="is being filled"):
             server.query("DROP TABLE last")
-    assert filling.exception().code == 395 and server.query("SELECT n FROM last") == "7\n"
-    with ThreadPoolExecutor(1) as pool, held_file(server, "held.csv") as opened:
-        filling = pool.submit(server.query, f"CREATE MATERIALIZED VIEW v {engine('/v', 1)} POPULATE AS SELECT f.n AS n FROM last, ({failing}) AS f")
-        opened()
-        with pytest.raises(QueryError, match="while POPULATE fills it"):
-            server.query(f"CREATE TABLE second (n UInt8) {engine('/v', 2)}")
-    assert filling.exception().code == 395
+    assert server.query("SELECT n FROM last") == "7\n"
+    with filling(f"CREATE MATERIALIZED VIEW v {engine('/v', 1)} POPULATE AS {endless}"), pytest.raises(QueryError, match="while POPULATE fills it"):
+        server.query(f"CREATE TABLE second (n UInt8) {engine('/v', 2)}")
 
 
 @pytest.mark.parametrize("columns, code", [("b UInt8 DEFAULT 2", 122), ("b UInt8 MATERIALIZED 1", 122), ("b UInt8 DEFAULT 1, CONSTRAINT c CHECK a < 5", 342)])

@@ -1,6 +1,7 @@
 """One node over its life: restarts, repeats across them, what it refuses to start with."""
 import concurrent.futures
 import os
+import re
 import struct
 import subprocess
 import threading
@@ -272,6 +273,26 @@ def test_a_table_that_is_away_at_a_start_leaves_its_retention(own, away, back, f
         server.query(sql)
     assert post(server, "/v1/metrics", b"")[0] == 200 and server.query("EXISTS otel_metrics_summary") == "1\n"
     assert f"toIntervalDay({400 if flags and not back else 365})" in server.query("SHOW CREATE otel_logs")
+
+
+def test_a_flag_has_changed_once_and_whatever_was_in_its_place_then(own):
+    def ttl_under(*flags):
+        server.stop()
+        server.flags = ["--retention-logs", *flags] if flags else []
+        return int(re.search(r"toIntervalDay\((\d+)\)", server.start().query("SHOW CREATE otel_logs"))[1])
+    server = own("--retention-logs", "90d").start()
+    server.query("DETACH TABLE otel_logs")
+    server.stop()
+    server.flags[1] = "7d"
+    server.start().query("ATTACH TABLE otel_logs")
+    assert (ttl_under("7d"), ttl_under()) == (90, 90)
+    for sql in ("CREATE TABLE n AS otel_logs", "EXCHANGE TABLES n AND otel_logs"):
+        server.query(sql)
+    assert ttl_under("365d") == 90
+    server.query("DROP TABLE n")
+    assert ttl_under() == 90
+    server.query("DROP TABLE otel_logs")
+    assert post(server, "/v1/logs", b"")[0] == 200 and ttl_under() == 365
 
 
 def test_partitions_keep_their_ids(own):

@@ -49,6 +49,15 @@ pub trait CatalogView: Send + Sync {
     fn all_tables(&self) -> Vec<Arc<TableSchema>> {
         self.databases().iter().flat_map(|d| self.tables(&d.name)).collect()
     }
+    /// The same, and behind them those that are detached.
+    fn all_with_detached(&self) -> Vec<Arc<TableSchema>> {
+        let detached = self.databases().into_iter().flat_map(|d| self.detached(&d.name));
+        self.all_tables().into_iter().chain(detached).collect()
+    }
+    /// Whether a detached table has a name.
+    fn is_detached(&self, database: &str, name: &str) -> bool {
+        self.detached(database).iter().any(|t| *t.name == *name)
+    }
     /// Materialized views that follow the inserts into a table, in the order in which they were made.
     fn views_of(&self, database: &str, name: &str) -> Vec<Arc<TableSchema>> {
         let mut all = self.all_tables();

@@ -352,7 +352,7 @@ pub struct TableSchema {
     /// `_block_offset`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub numbered: Option<ColumnId>,
-    /// Of an OpenTelemetry table: the seconds that the configuration last gave it. A statement may have changed `ttl` since.
+    /// Of an OpenTelemetry table: the seconds that the last start had for it. Its `ttl` may be another.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub retention: Option<i64>,
     /// DDL texts, canonical, for SHOW CREATE and system.tables.

@@ -42,11 +42,13 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     }
     partition::follow_each_other(&a.commands)?;
     super::alter_column::spare_one(&table, &a.commands)?;
+    // Also where it is done by rows, which would reach those behind a view.
+    let mut clears = a.commands.iter().filter(|c| matches!(c, AlterCommand::ClearColumn { .. }));
+    clears.try_for_each(|c| super::alter_engine::supported(table.engine, c))?;
     let detaches = a.commands.iter().any(|c| matches!(c, AlterCommand::DetachPartition { .. }));
     let clears_rows = |command: &AlterCommand| {
         let AlterCommand::ClearColumn { column, .. } = command else { return false };
-        super::alter_engine::supported(table.engine, command).is_ok()
-            && (detaches || is_cleared_by_rows(env, &table, &column.value))
+        detaches || is_cleared_by_rows(env, &table, &column.value)
     };
     let all: Vec<(bool, &AlterCommand)> = a.commands.iter().map(|c| (of_rows(c) || clears_rows(c), c)).collect();
     if all.iter().skip(1).any(|(of_rows, _)| !of_rows) {

@@ -51,7 +51,7 @@ fn within_limit(env: &QueryEnv, table: &TableSchema) -> Result<()> {
     DropLimit::of(env, TABLE_LIMIT)?.check(&format!("Table {}.{}", table.database, table.name), bytes)
 }
 
-/// [`no_rows_of_others`] in a table that OTLP has filled under another name.
+/// [`no_rows_of_others`], unless they can see them: a table that OTLP has filled keeps their rows under another name too.
 pub(super) fn no_unseen_rows(env: &QueryEnv, table: &TableSchema, limit: &'static str) -> Result<()> {
     if is_shared_table(&table.database, &table.name) { Ok(()) } else { no_rows_of_others(env, table, limit) }
 }
@@ -70,7 +70,7 @@ fn no_rows_of_others(env: &QueryEnv, table: &TableSchema, limit: &'static str) -
         return Ok(());
     }
     let text = format!(
-        "Nothing was dropped: {} has rows of other tenants, which no query of yours sees or copies. Under {limit} = 0 they go too",
+        "Nothing was dropped: {} has rows of other tenants, which no query of yours sees or copies. Under {limit} = 0 they may go too",
         table.table_ref()
     );
     Err(Error::new(Code::TableSizeExceedsMaxDropSizeLimit, text))

@@ -82,9 +82,6 @@ fn attach(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome> {
     if c.if_not_exists && env.shared.catalog.table(&database, &name).is_some() {
         return Ok(Outcome::Done);
     }
-    if let Some(view) = env.shared.catalog.detached(&database).iter().find(|t| t.name == name) {
-        super::dependents::keeps_otlp(env, view)?;
-    }
     let table = TableRef { database, name };
     propose(env, CatalogCommand::DetachTable { table, back: true }).map_err(|e| match e.code {
         Code::UnknownTable => Error { code: Code::CannotGetCreateTableQuery, ..e },
@@ -115,7 +112,7 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
         Some(_) if !replace => {
             return Err(Error::new(Code::TableAlreadyExists, format!("Table {database}.{name} already exists")));
         }
-        None if c.if_not_exists && is_detached(env, &database, name) => return Ok(Outcome::Done),
+        None if c.if_not_exists && env.shared.catalog.is_detached(&database, name) => return Ok(Outcome::Done),
         None if c.replace => {
             return Err(Error::new(Code::UnknownTable, format!("Table `{database}`.`{name}` doesn't exist")));
         }
@@ -158,15 +155,14 @@ pub(super) fn place(env: &Arc<QueryEnv>, database: &str, name: &str) -> Result<O
     Ok(env.shared.catalog.table(database, name))
 }
 
-/// Whether a table that was detached has the name.
-pub(super) fn is_detached(env: &QueryEnv, database: &str, name: &str) -> bool {
-    env.shared.catalog.detached(database).iter().any(|t| *t.name == *name)
-}
-
-/// 57 where one has, for a statement that stores rows before it takes the name.
+/// 57 where a detached table has a name, for a statement that stores rows before it takes the name.
 pub(super) fn not_detached(env: &QueryEnv, database: &str, name: &str) -> Result<()> {
     let text = || format!("Table {database}.{name} already exists (detached)");
-    if is_detached(env, database, name) { Err(Error::new(Code::TableAlreadyExists, text())) } else { Ok(()) }
+    if env.shared.catalog.is_detached(database, name) {
+        Err(Error::new(Code::TableAlreadyExists, text()))
+    } else {
+        Ok(())
+    }
 }
 
 /// Inserts a query's rows.

@@ -1,7 +1,6 @@
 //! CREATE TABLE … AS what is there: a table function, or another table with its rows.
 
 use super::columns::{refuse, text_of};
-use super::create::is_detached;
 use super::engine::{merge_arguments, settled, storage};
 use crate::bind::table::{find_table, system_schema};
 use crate::bind::{TABLE_FUNCTIONS, view_query_with};
@@ -19,7 +18,7 @@ use std::sync::Arc;
 fn copied_from(env: &QueryEnv, name: &ast::TableName) -> Result<Arc<TableSchema>> {
     let database = name.database.as_ref().map_or(&*env.database, |d| d.value.as_str());
     // Of a detached table ClickHouse still has the statement.
-    let detached = || is_detached(env, database, &name.name.value);
+    let detached = || env.shared.catalog.is_detached(database, &name.name.value);
     find_table(env, Some(database), &name.name.value).map_err(|e| match e.code {
         Code::UnknownTable if !detached() => Error { code: Code::CannotGetCreateTableQuery, ..e },
         _ => e,

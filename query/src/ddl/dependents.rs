@@ -131,26 +131,13 @@ pub(super) fn keeps_views_of_otlp(env: &QueryEnv, table: &TableSchema, next: &Ta
     if !is_filled || table.columns == next.columns {
         return Ok(());
     }
-    let Some(view) = broken_view(env, table, next)? else { return Ok(()) };
+    // Names mean what they do for OTLP, whichever database the session has.
+    let Some(view) = broken_view(&env.in_database(&table.database), table, next)? else { return Ok(()) };
     let text = format!(
         "OTLP fills {}, and its materialized view {view} needs the columns as they are. Add a column, give the view a query that reads it (MODIFY QUERY), and then drop the former",
         table.table_ref()
     );
     Err(Error::new(Code::AlterOfColumnIsForbidden, text))
-}
-
-/// Refuses to attach a materialized view of a table that OTLP fills, if that has changed under it.
-pub(super) fn keeps_otlp(env: &QueryEnv, view: &TableSchema) -> Result<()> {
-    let source = view.follows().filter(|t| is_shared_table(&t.database, &t.name));
-    let Some(table) = source.and_then(|t| env.shared.catalog.table(&t.database, &t.name)) else { return Ok(()) };
-    fills(env, view, &table).map(drop).map_err(|e| {
-        let why = format!(
-            "{}. With this view OTLP could not fill {}: give it back what it needs first",
-            e.message,
-            table.table_ref()
-        );
-        Error { message: why, ..e }
-    })
 }
 
 /// Refuses what reads or looks into itself through others: none of them could be read, or dropped. Where it `replaces` a table it may

@@ -4,7 +4,7 @@
 //! attribute. Passwords are not kept: a source is always this server.
 
 use super::columns::text_of;
-use super::create::{is_detached, place};
+use super::create::place;
 use super::drop::in_place_of;
 use super::turns::{self, Subject};
 use crate::bind::integer_range;
@@ -68,7 +68,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
             let text = format!("Cannot replace {database}.{name} by a dictionary: it is none");
             return Err(Error::new(Code::IncorrectQuery, text));
         }
-        None if d.if_not_exists && is_detached(env, &database, name) => return Ok(Outcome::Done),
+        None if d.if_not_exists && env.shared.catalog.is_detached(&database, name) => return Ok(Outcome::Done),
         None if d.replace => {
             return Err(Error::new(Code::UnknownTable, format!("Table `{database}`.`{name}` doesn't exist")));
         }

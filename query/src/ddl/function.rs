@@ -144,9 +144,9 @@ pub(super) fn stored_key(text: &str) -> Result<ast::Expr> {
     Ok(key)
 }
 
-/// Whether two lists of a key's parts are one.
+/// Whether two lists of a key's parts, or of other expressions, are one: `(a + 1)` and `plus(a, 1)` are.
 pub(super) fn is_same_key(a: &str, b: &str) -> bool {
-    let usual = |parts: &str| stored_key(&format!("tuple({parts})")).map(|key| crate::sql::display::format_expr(&key));
+    let usual = |parts: &str| stored_key(&format!("tuple({parts})")).map(|key| crate::sql::column_name(&key));
     a == b || usual(a).is_ok_and(|a| usual(b).is_ok_and(|b| a == b))
 }
 

@@ -31,9 +31,7 @@ pub fn place_of(t: &TableSchema) -> Option<(String, String)> {
 
 /// All replicated tables; those that are detached come last.
 fn replicas(env: &QueryEnv) -> impl Iterator<Item = Arc<TableSchema>> {
-    let catalog = &env.shared.catalog;
-    let detached = catalog.databases().into_iter().flat_map(|d| catalog.detached(&d.name));
-    catalog.all_tables().into_iter().chain(detached).filter(|t| t.engine.is_replicated())
+    env.shared.catalog.all_with_detached().into_iter().filter(|t| t.engine.is_replicated())
 }
 
 /// Those that stand for another.

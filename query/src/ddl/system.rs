@@ -15,12 +15,9 @@ use std::sync::Arc;
 /// who keeps their rows from a wrong clock.
 fn stop_all(env: &QueryEnv, which: Merges, stops: bool) {
     let Shared { catalog, proposer, .. } = &**env.shared.of_all.as_ref().unwrap_or(&env.shared);
-    for database in catalog.databases() {
-        let tables = [catalog.tables(&database.name), catalog.detached(&database.name)].concat();
-        for table in tables.iter().filter(|table| mutate::takes_mutations(table).is_ok()) {
-            // A tenant is denied those that it shares.
-            let _ = proposer.stop_merges(table.id, which, stops);
-        }
+    for table in catalog.all_with_detached().iter().filter(|table| mutate::takes_mutations(table).is_ok()) {
+        // A tenant is denied those that it shares.
+        let _ = proposer.stop_merges(table.id, which, stops);
     }
 }
 

@@ -1,7 +1,7 @@
 //! CREATE VIEW and CREATE MATERIALIZED VIEW.
 
 use super::columns::{refuse, text_of};
-use super::create::{definition, fill_table, finish, is_detached, place, unfinished_name};
+use super::create::{definition, fill_table, finish, place, unfinished_name};
 use super::drop::{in_place_of, replaceable};
 use super::turns::{self, Seen, Subject};
 use super::{columns, text, uuids};
@@ -51,7 +51,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     if present.is_some() && (v.if_not_exists || !v.or_replace && env.settings.bool_or("create_if_not_exists", false)?) {
         return Ok(Outcome::Done);
     }
-    if v.if_not_exists && is_detached(env, &database, name) {
+    if v.if_not_exists && env.shared.catalog.is_detached(&database, name) {
         return Ok(Outcome::Done);
     }
     if present.is_some() && !v.or_replace {
@@ -331,7 +331,7 @@ pub(super) fn modify_query(env: &Arc<QueryEnv>, t: &mut TableSchema, query: &ast
     if own.inner_engine.is_none() {
         t.columns = given;
     }
-    super::dependents::not_its_own(env, t, true)
+    super::dependents::not_its_own(env, t, false)
 }
 
 /// Fails where a table has not a column that a view gives, or no conversion to it, as each INSERT into the table that is followed would.

@@ -74,6 +74,7 @@ impl QueryCounters {
             count.store(0, Ordering::Relaxed);
         }
     }
+
     /// Whether a client may be told of them before the statement has answered. One that waits to be asked for its rows takes nothing else.
     pub fn has_progress(&self) -> bool {
         self.read_rows.load(Ordering::Acquire) > 0 && !self.awaits_rows.load(Ordering::Acquire)

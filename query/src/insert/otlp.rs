@@ -6,7 +6,7 @@
 use super::arrival;
 use super::complete::BatchCompleter;
 use super::storable::Storable;
-use super::views::{Followers, are_followed, has_all_columns, weigh, with_rows_of_views};
+use super::views::{Followers, are_followed, has_all_columns, weigh, with_rows_of_views, without_meaning};
 use super::write::stored;
 use crate::ddl::{inputs_beside, key_reads, terms_of_ttl, ttl_may_fail, would_expire};
 use crate::engine::Engine;
@@ -21,7 +21,7 @@ use olly_types::command::Section;
 use olly_types::port::{CatalogView, Cause, Completed, Derive, InsertPipeline, Violation, WriteBlock};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, TableId, limits};
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::ops::Range;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
@@ -37,7 +37,7 @@ pub fn completing() -> u64 {
 #[async_trait]
 impl InsertPipeline for Engine {
     async fn complete(&self, blocks: Vec<WriteBlock>, derive: Derive) -> Result<Completed> {
-        let mut done = Completed { blocks, violations: Vec::new() };
+        let done = Completed { blocks, violations: Vec::new() };
         let Some(tenant) = done.blocks.first().map(|b| b.tenant) else { return Ok(done) };
         let shared = self.of(tenant);
         let mut sections = done.blocks.iter().flat_map(|b| &b.sections);
@@ -50,22 +50,36 @@ impl InsertPipeline for Engine {
         // Nobody else could end a view that does not end: the request is in no list.
         let _ending = Ending(Arc::clone(&env));
         let place = PLACES.acquire().await.map_err(|e| Error::new(Code::LogicalError, e.to_string()))?;
-        let work = move || -> Result<Completed> {
+        let work = move || {
             let _place = place;
-            if is_altered {
-                done = completed(&env, done.blocks, derive)?;
-            }
-            if are_followed(&*env.shared.catalog, &done.blocks) {
-                let blocks = done.blocks.into_iter().map(|mut block| {
-                    let answered = settle_trace_times(&*env.shared.catalog, &mut block);
-                    with_rows_of_views(&env, block, &Followers::but_for(answered))
-                });
-                done.blocks = blocks.collect::<Result<_>>()?;
-            }
-            Ok(done)
+            let tables: BTreeSet<TableId> = done.blocks.iter().flat_map(|b| &b.sections).map(|s| s.table).collect();
+            let done = if is_altered { completed(&env, done.blocks, derive) } else { Ok(done) };
+            done.and_then(|done| followed(&env, done)).map_err(|e| kept_for_later(&env, &tables, e))
         };
         let worked = shared.runtime.spawn_blocking(work).await;
         worked.map_err(|e| Error::new(Code::LogicalError, format!("an insert's thread failed: {e}")))?
+    }
+}
+
+/// With the rows of the views that follow.
+fn followed(env: &Arc<QueryEnv>, done: Completed) -> Result<Completed> {
+    if !are_followed(&*env.shared.catalog, &done.blocks) {
+        return Ok(done);
+    }
+    let blocks = done.blocks.into_iter().map(|mut block| {
+        let answered = settle_trace_times(&*env.shared.catalog, &mut block);
+        with_rows_of_views(env, block, &Followers::but_for(answered))
+    });
+    Ok(Completed { blocks: blocks.collect::<Result<_>>()?, ..done })
+}
+
+/// An error as one that passes, where any rows of these tables would get one until a definition is mended: a sender drops what is
+/// refused, unless it is told to send it again.
+fn kept_for_later(env: &Arc<QueryEnv>, tables: &BTreeSet<TableId>, e: Error) -> Error {
+    let at_fault = |id: &TableId| without_meaning(env, &env.shared.catalog.table_by_id(*id)?, &[]);
+    match (!e.is_cut_short()).then(|| tables.iter().find_map(at_fault)).flatten() {
+        Some(name) => Error::retry(e.code, format!("{}. Look at the definition of {name}", e.message)),
+        None => e,
     }
 }
 

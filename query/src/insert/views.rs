@@ -23,7 +23,7 @@ use olly_types::command::Section;
 use olly_types::hash::hash64;
 use olly_types::port::{CatalogView, WriteBlock};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine as Storage, Folding, TableRef, TableSchema};
-use olly_types::{Class, Code, ColumnId, Error, GroupId, Result, TableId, limits, route};
+use olly_types::{Code, ColumnId, Error, GroupId, Result, TableId, limits, route};
 use std::collections::HashSet;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -44,24 +44,16 @@ pub(super) struct Followers {
     began: Option<Began>,
     /// Views whose rows the block has already.
     answered: Vec<TableId>,
-    /// The rows came by OTLP, whose senders drop what is refused, unless they are told to send it again.
-    is_otlp: bool,
 }
 
 impl Followers {
     pub(super) fn of(catalog: &dyn CatalogView, table: &TableSchema, fronts: Vec<Arc<TableSchema>>) -> Followers {
-        Followers { fronts, began: Began::of(catalog, table), answered: Vec::new(), is_otlp: false }
+        Followers { fronts, began: Began::of(catalog, table), answered: Vec::new() }
     }
 
-    /// For OTLP: whatever views there are when a block comes, but for these.
+    /// Whatever views there are when a block comes, but for these.
     pub(super) fn but_for(answered: Vec<TableId>) -> Followers {
-        Followers { fronts: Vec::new(), began: None, answered, is_otlp: true }
-    }
-
-    /// An error as one that passes, where any rows would get it until a definition is mended.
-    fn kept_for_later(&self, e: Error, is_of_definition: impl FnOnce() -> bool) -> Error {
-        let passes = self.is_otlp && e.class == Class::Reject && is_of_definition();
-        if passes { Error { class: Class::Retry, ..e } } else { e }
+        Followers { fronts: Vec::new(), began: None, answered }
     }
 
     /// Whether there are any.
@@ -205,7 +197,7 @@ pub(super) fn with_rows_of_views(
     mut block: WriteBlock,
     followers: &Followers,
 ) -> Result<WriteBlock> {
-    let Followers { fronts, began, answered, .. } = followers;
+    let Followers { fronts, began, answered } = followers;
     let catalog = Arc::clone(&env.shared.catalog);
     let came = |section| Came { section, from: Vec::new(), fronts: fronts.clone() };
     let mut all: Vec<Came> = std::mem::take(&mut block.sections).into_iter().map(came).collect();
@@ -236,11 +228,11 @@ pub(super) fn with_rows_of_views(
             let from: Vec<TableId> = from.iter().copied().chain([followed]).collect();
             let Way { target, fronts, completing, .. } = match way_to_rows(env, &view) {
                 Err(e) if e.code == Code::UnknownTable && (dropped || is_gone(view.id)) => continue,
-                way => way.map_err(|e| followers.kept_for_later(e, || true))?,
+                way => way?,
             };
             if fronts.iter().chain([&target]).any(|t| from.contains(&t.id)) {
                 let text = format!("Dependencies of the table {} are cyclic: {}", source.table_ref(), view.table_ref());
-                return Err(followers.kept_for_later(Error::new(Code::TooDeepRecursion, text), || true));
+                return Err(Error::new(Code::TooDeepRecursion, text));
             }
             env.counters.used.note_path(Used::View, &[&*view.database, &*view.name]);
             env.counters.uses(&view.database, &view.name);
@@ -261,8 +253,7 @@ pub(super) fn with_rows_of_views(
                 env.cancel.check()?;
                 continue;
             }
-            let has_no_meaning = || fills(env, &view, &source).is_err();
-            if let Some(section) = made.map_err(|e| followers.kept_for_later(e, has_no_meaning))? {
+            if let Some(section) = made? {
                 all.push(Came { section, from, fronts });
             }
         }
@@ -273,6 +264,21 @@ pub(super) fn with_rows_of_views(
     block.sections = in_pieces(env, sections.collect::<Result<_>>()?)?;
     weigh(&mut block)?;
     Ok(block)
+}
+
+/// What keeps any rows from a table, whatever their values: itself, a view that follows it or a table that this fills, whose
+/// definition has no meaning, or a cycle. `from`: the tables through which rows come to it.
+pub(super) fn without_meaning(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, from: &[TableId]) -> Option<TableRef> {
+    if from.contains(&table.id) || Completer::new(env, Arc::clone(table)).is_err() {
+        return Some(table.table_ref());
+    }
+    let from = [from, &[table.id]].concat();
+    env.shared.catalog.views_of(&table.database, &table.name).iter().find_map(|view| {
+        match fills(env, view, table).and_then(|_| way_to_rows(env, view)) {
+            Ok(way) => without_meaning(env, &way.target, &from),
+            Err(_) => Some(view.table_ref()),
+        }
+    })
 }
 
 /// The sections, with several in the place of one that has more rows than a batch of the log may have.

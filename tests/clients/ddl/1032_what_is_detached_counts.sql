@@ -3,6 +3,7 @@ CREATE MATERIALIZED VIEW m ENGINE = MergeTree PARTITION BY k ORDER BY k AS SELEC
 INSERT INTO s VALUES (1, 5), (2, 6);
 ALTER TABLE m DETACH PARTITION 1;
 ALTER TABLE m CLEAR COLUMN v;
+ALTER TABLE m CLEAR COLUMN v IN PARTITION 2;
 SELECT * FROM m;
 
 -- A view that is refused its name has stored nothing.
@@ -25,10 +26,10 @@ SELECT dictGet('after1032.d', 'v', 1);
 DROP DATABASE after1032;
 DROP DATABASE before1032;
 
--- No view comes to follow itself.
+-- No view comes to follow one that follows it. It may look into itself.
 CREATE MATERIALIZED VIEW behind ENGINE = Memory AS SELECT k, v FROM m;
 ALTER TABLE m MODIFY QUERY SELECT k, v FROM behind;
-ALTER TABLE m MODIFY QUERY SELECT k, v FROM m;
+ALTER TABLE m MODIFY QUERY SELECT k, v FROM s WHERE k NOT IN (SELECT k FROM m);
 INSERT INTO s VALUES (3, 7);
 SELECT * FROM behind;
 
