@@ -160,6 +160,8 @@ def test_no_alter_takes_a_column_from_under_a_view(own, service):
     ("ALTER TABLE target ADD COLUMN more UInt8 DEFAULT dictHas('e', 'a'); DETACH DICTIONARY e", "ATTACH DICTIONARY e"),
     ("ALTER TABLE otel_logs ADD COLUMN more UInt8 DEFAULT dictHas('e', Body); DETACH DICTIONARY e", "ATTACH DICTIONARY e"),
     ("ALTER TABLE otel_logs ADD CONSTRAINT c CHECK NOT dictHas('e', Body); DETACH DICTIONARY e", "ATTACH DICTIONARY e"),
+    ("CREATE TABLE rest (n UInt8) ENGINE = Null; CREATE TABLE front AS rest ENGINE = Distributed(default, default, rest); CREATE MATERIALIZED VIEW before TO front AS SELECT 1 AS n FROM otel_logs;"
+     "CREATE MATERIALIZED VIEW behind ENGINE = Memory AS SELECT dictHas('e', toString(n)) AS m FROM front; DETACH DICTIONARY e", "ATTACH DICTIONARY e"),
     ("EXCHANGE TABLES target AND other", "EXCHANGE TABLES target AND other"),
     ("CREATE MATERIALIZED VIEW back TO target AS SELECT n FROM target", "DROP VIEW back"),
 ])
@@ -176,6 +178,16 @@ def test_the_sender_keeps_its_rows_while_a_definition_would_fail_for_any(own, se
             server.query(sql)
         assert post(server, "/v1/logs", request)[0] == status
     assert server.query("SELECT (SELECT count() FROM otel_logs), count() FROM target") == "1\t1\n"
+
+
+def test_but_not_for_a_definition_that_its_rows_do_not_reach(own, service):
+    server = own().start()
+    for sql in ("CREATE TABLE rare (Body String) ENGINE = Null", "CREATE TABLE teams (team String) ENGINE = Memory",
+                "CREATE MATERIALIZED VIEW picks TO rare AS SELECT Body FROM otel_logs WHERE Body = 'rare'",
+                "CREATE MATERIALIZED VIEW broken ENGINE = Memory AS SELECT Body FROM rare WHERE Body IN (SELECT team FROM teams)", "DROP TABLE teams",
+                "CREATE MATERIALIZED VIEW fails ENGINE = Memory AS SELECT throwIf(Body != 'rare') AS n FROM otel_logs"):
+        server.query(sql)
+    assert post(server, "/v1/logs", logs(service, time.time_ns()).SerializeToString())[0] == 400
 
 
 @pytest.mark.parametrize("query, refused, taken", [

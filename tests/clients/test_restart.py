@@ -272,7 +272,7 @@ def test_a_table_that_is_away_at_a_start_leaves_its_retention(own, away, back, f
     for sql in (*back, "DROP TABLE otel_metrics_summary"):
         server.query(sql)
     assert post(server, "/v1/metrics", b"")[0] == 200 and server.query("EXISTS otel_metrics_summary") == "1\n"
-    assert f"toIntervalDay({400 if flags and not back else 365})" in server.query("SHOW CREATE otel_logs")
+    assert f"toIntervalDay({400 if flags and 'EXCHANGE' not in away[-1] else 365})" in server.query("SHOW CREATE otel_logs")
 
 
 def test_a_flag_has_changed_once_and_whatever_was_in_its_place_then(own):

@@ -6,7 +6,7 @@ use super::{DATABASE, TABLES, TableDef, uuid_of};
 use olly_types::catalog::{CatalogCommand, Database};
 use olly_types::port::{CatalogView, Proposer};
 use olly_types::schema::{TableSchema, Ttl};
-use olly_types::{Result, SchemaVersion};
+use olly_types::{Code, Result, SchemaVersion};
 use std::sync::Arc;
 
 /// How long rows are kept, in seconds.
@@ -75,17 +75,19 @@ fn wraps(present: &TableSchema, wanted: &TableSchema) -> bool {
 /// A table that has noted the retention of `wanted`; None where it has already. It gets that TTL too, if it is the server's own and in
 /// its place.
 fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
-    let is_in_place = !present.detached && (present.uuid, present.table_ref()) == (wanted.uuid, wanted.table_ref());
+    let may_be_raised = present.retention < wanted.retention;
+    // Who has detached it may want to keep its rows from a lower one.
+    let is_in_place = (present.uuid, present.table_ref()) == (wanted.uuid, wanted.table_ref())
+        && (!present.detached || may_be_raised);
     if present.retention == wanted.retention && !(is_in_place && wraps(present, &wanted)) {
         return None;
     }
-    let version = SchemaVersion(present.version.0 + 1);
-    let noted = TableSchema { version, retention: wanted.retention, ..present.clone() };
+    let noted = noting(present, wanted.retention);
     let ttl = present.event_time.zip(wanted.ttl).map(|(column, ttl)| Ttl { column, seconds: ttl.seconds });
     // Who raises the retention means no row to go sooner than a statement has said. Earlier versions did not note what it was.
     let takes_none =
         |ttl: &Ttl| present.ttl.as_ref().is_some_and(|own| own.column == ttl.column && own.seconds <= ttl.seconds);
-    let Some(ttl) = ttl.filter(|ttl| is_in_place && (present.retention >= wanted.retention || takes_none(ttl))) else {
+    let Some(ttl) = ttl.filter(|ttl| is_in_place && (!may_be_raised || takes_none(ttl))) else {
         return Some(noted);
     };
     if present.ttl_text != wanted.ttl_text {
@@ -100,23 +102,40 @@ fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
     })
 }
 
+/// Any table as it is to be from this start on; None: as it is.
+fn for_start(present: &TableSchema, retention: &Retention) -> Result<Option<TableSchema>> {
+    // One may have the name of another.
+    let own = TABLES.into_iter().find(|def| def.is_origin_of(present));
+    let Some(def) = own.or_else(|| TABLES.into_iter().find(|def| def.names(present))) else {
+        // It has had such a name, and may get it again when its note is that of no last start.
+        return Ok(present.retention.map(|_| noting(present, None)));
+    };
+    let wanted = def.schema(retention)?;
+    let next = retained(present, wanted.clone());
+    if def.names(present) && next.as_ref().unwrap_or(present).ttl_text != wanted.ttl_text {
+        tracing::warn!(table = def.name, kept = %present.ttl_text, configured = %wanted.ttl_text, "the table keeps its own TTL, by which rows may go sooner or later than configured: ALTER TABLE … MODIFY TTL changes it");
+    }
+    Ok(next)
+}
+
+fn noting(present: &TableSchema, retention: Option<i64>) -> TableSchema {
+    TableSchema { version: SchemaVersion(present.version.0 + 1), retention, ..present.clone() }
+}
+
 /// For a start: tells the default tables the configured retention, and [creates those that are missing](create_missing). All
 /// [note it](retained), so that the next start knows whether it has changed: a TTL that a statement gave holds until then.
 ///
 /// # Errors
-/// [`olly_types::Code::NotEnoughSpace`]: the disk is too full to create tables. The others have their retention, which may give space back.
+/// [`Code::NotEnoughSpace`]: the disk is too full to create tables. The others have their retention, which may give space back.
 pub async fn ensure_schema(proposer: &dyn Proposer, catalog: &dyn CatalogView, retention: &Retention) -> Result<()> {
     for present in catalog.all_with_detached().into_iter().filter(|t| t.view.is_none()) {
-        // One may have the name of another.
-        let own = TABLES.into_iter().find(|def| def.is_origin_of(&present));
-        let Some(def) = own.or_else(|| TABLES.into_iter().find(|def| def.names(&present))) else { continue };
-        let wanted = def.schema(retention)?;
-        let next = retained(&present, wanted.clone());
-        if def.names(&present) && next.as_ref().unwrap_or(&present).ttl_text != wanted.ttl_text {
-            tracing::warn!(table = def.name, kept = %present.ttl_text, configured = %wanted.ttl_text, "the table keeps its own TTL, by which rows may go sooner or later than configured: ALTER TABLE … MODIFY TTL changes it");
-        }
-        if let Some(table) = next {
-            proposer.ddl(CatalogCommand::AlterTable { table: Box::new(table) }).await?;
+        let Some(table) = for_start(&present, retention)? else { continue };
+        let only_notes = table.ttl_text == present.ttl_text;
+        match proposer.ddl(CatalogCommand::AlterTable { table: Box::new(table) }).await {
+            Err(error) if only_notes && error.code == Code::LimitExceeded => {
+                tracing::warn!(table = %present.table_ref(), %error, "the table cannot note the retention: give the flag at each start");
+            }
+            done => drop(done?),
         }
     }
     create_missing(proposer, catalog, retention).await

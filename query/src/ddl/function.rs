@@ -146,7 +146,16 @@ pub(super) fn stored_key(text: &str) -> Result<ast::Expr> {
 
 /// Whether two lists of a key's parts, or of other expressions, are one: `(a + 1)` and `plus(a, 1)` are.
 pub(super) fn is_same_key(a: &str, b: &str) -> bool {
-    let usual = |parts: &str| stored_key(&format!("tuple({parts})")).map(|key| crate::sql::column_name(&key));
+    let usual = |parts: &str| -> Result<String> {
+        let mut key = stored_key(&format!("tuple({parts})"))?;
+        each_part(&mut key, &mut |part| {
+            part.parenthesized = false;
+            if let ast::ExprKind::Function(f) = &mut part.kind {
+                f.form = ast::CallForm::Call;
+            }
+        });
+        Ok(crate::sql::display::format_expr(&key))
+    };
     a == b || usual(a).is_ok_and(|a| usual(b).is_ok_and(|b| a == b))
 }
 
@@ -256,5 +265,9 @@ mod tests {
     fn keys_are_the_same_by_any_name_of_their_functions() {
         assert!(super::is_same_key("lcase(s), date_trunc('day', t)", "lower(s), dateTrunc('day', t)"));
         assert!(!super::is_same_key("lcase(s)", "upper(s)"));
+        assert!(super::is_same_key("((a) + 1) * 2", "multiply(plus(a, 1), 2)"));
+        for (a, b) in [("(a + 1) * 2", "a + 1 * 2"), ("(x % 2 AS k)", "(y % 2 AS k)"), ("`negate(x)`", "-x")] {
+            assert!(!super::is_same_key(a, b), "{a}");
+        }
     }
 }

@@ -4,9 +4,9 @@
 //! Invariant: a table that is as OTLP made it costs nothing here.
 
 use super::arrival;
-use super::complete::BatchCompleter;
+use super::complete::{BatchCompleter, Completer};
 use super::storable::Storable;
-use super::views::{Followers, are_followed, has_all_columns, weigh, with_rows_of_views, without_meaning};
+use super::views::{Followers, are_followed, has_all_columns, weigh, with_rows_of_views};
 use super::write::stored;
 use crate::ddl::{inputs_beside, key_reads, terms_of_ttl, ttl_may_fail, would_expire};
 use crate::engine::Engine;
@@ -21,7 +21,7 @@ use olly_types::command::Section;
 use olly_types::port::{CatalogView, Cause, Completed, Derive, InsertPipeline, Violation, WriteBlock};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, TableId, limits};
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
@@ -52,9 +52,7 @@ impl InsertPipeline for Engine {
         let place = PLACES.acquire().await.map_err(|e| Error::new(Code::LogicalError, e.to_string()))?;
         let work = move || {
             let _place = place;
-            let tables: BTreeSet<TableId> = done.blocks.iter().flat_map(|b| &b.sections).map(|s| s.table).collect();
-            let done = if is_altered { completed(&env, done.blocks, derive) } else { Ok(done) };
-            done.and_then(|done| followed(&env, done)).map_err(|e| kept_for_later(&env, &tables, e))
+            followed(&env, if is_altered { completed(&env, done.blocks, derive)? } else { done })
         };
         let worked = shared.runtime.spawn_blocking(work).await;
         worked.map_err(|e| Error::new(Code::LogicalError, format!("an insert's thread failed: {e}")))?
@@ -73,14 +71,18 @@ fn followed(env: &Arc<QueryEnv>, done: Completed) -> Result<Completed> {
     Ok(Completed { blocks: blocks.collect::<Result<_>>()?, ..done })
 }
 
-/// An error as one that passes, where any rows of these tables would get one until a definition is mended: a sender drops what is
-/// refused, unless it is told to send it again.
-fn kept_for_later(env: &Arc<QueryEnv>, tables: &BTreeSet<TableId>, e: Error) -> Error {
-    let at_fault = |id: &TableId| without_meaning(env, &env.shared.catalog.table_by_id(*id)?, &[]);
-    match (!e.is_cut_short()).then(|| tables.iter().find_map(at_fault)).flatten() {
-        Some(name) => Error::retry(e.code, format!("{}. Look at the definition of {name}", e.message)),
-        None => e,
+/// An error of a table or view as one that passes, where it comes `without_rows` too: the definition is at fault then, and a sender
+/// drops what is refused, unless it is told to send it again.
+pub(super) fn kept_for_later(e: Error, of: &TableSchema, without_rows: impl FnOnce(&Error) -> Result<()>) -> Error {
+    if e.is_cut_short() || !without_rows(&e).is_err_and(|own| own.code == e.code) {
+        return e;
     }
+    Error::retry(e.code, format!("{}. Look at the definition of {}", e.message, of.table_ref()))
+}
+
+/// Fails where a default or a constraint of a table has no meaning.
+pub(super) fn completes(env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Result<()> {
+    Completer::new(env, Arc::clone(table)).map(drop)
 }
 
 /// The view of the Collector's exporter whose rows a decoder makes itself ([`Derive`]).
@@ -159,7 +161,8 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
             }
             let completion = match completion {
                 Some(whole) if whole.added.memory_bytes() <= room => whole,
-                _ => Completion::in_part(env, &table, &section.batch, room)?,
+                _ => Completion::in_part(env, &table, &section.batch, room)
+                    .map_err(|e| kept_for_later(e, &table, |_| completes(env, &table)))?,
             };
             violated.extend(completion.apply(&mut section.batch)?);
             left = (!violated.is_empty()).then(|| section.clone());

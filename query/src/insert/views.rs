@@ -5,6 +5,7 @@
 //! already is not given in again.
 
 use super::complete::Completer;
+use super::otlp::{completes, kept_for_later};
 use super::part_order::{is_small, sorted};
 use super::partitions::Touched;
 use super::storable::Storable;
@@ -44,16 +45,22 @@ pub(super) struct Followers {
     began: Option<Began>,
     /// Views whose rows the block has already.
     answered: Vec<TableId>,
+    is_otlp: bool,
 }
 
 impl Followers {
     pub(super) fn of(catalog: &dyn CatalogView, table: &TableSchema, fronts: Vec<Arc<TableSchema>>) -> Followers {
-        Followers { fronts, began: Began::of(catalog, table), answered: Vec::new() }
+        Followers { fronts, began: Began::of(catalog, table), answered: Vec::new(), is_otlp: false }
     }
 
-    /// Whatever views there are when a block comes, but for these.
+    /// For OTLP: whatever views there are when a block comes, but for these.
     pub(super) fn but_for(answered: Vec<TableId>) -> Followers {
-        Followers { fronts: Vec::new(), began: None, answered }
+        Followers { fronts: Vec::new(), began: None, answered, is_otlp: true }
+    }
+
+    /// An error as the sender of the rows is told it: see [`kept_for_later`].
+    fn told(&self, e: Error, of: &TableSchema, without_rows: impl FnOnce(&Error) -> Result<()>) -> Error {
+        if self.is_otlp { kept_for_later(e, of, without_rows) } else { e }
     }
 
     /// Whether there are any.
@@ -197,7 +204,7 @@ pub(super) fn with_rows_of_views(
     mut block: WriteBlock,
     followers: &Followers,
 ) -> Result<WriteBlock> {
-    let Followers { fronts, began, answered } = followers;
+    let Followers { fronts, began, answered, .. } = followers;
     let catalog = Arc::clone(&env.shared.catalog);
     let came = |section| Came { section, from: Vec::new(), fronts: fronts.clone() };
     let mut all: Vec<Came> = std::mem::take(&mut block.sections).into_iter().map(came).collect();
@@ -223,16 +230,18 @@ pub(super) fn with_rows_of_views(
         if views.is_empty() {
             continue;
         }
-        let rows = rows_of(env, &source, &section)?;
+        let rows =
+            rows_of(env, &source, &section).map_err(|e| followers.told(e, &source, |_| completes(env, &source)))?;
         for (followed, view) in views {
             let from: Vec<TableId> = from.iter().copied().chain([followed]).collect();
+            let of_definition = |e| followers.told(e, &view, |e| Err(e.clone()));
             let Way { target, fronts, completing, .. } = match way_to_rows(env, &view) {
                 Err(e) if e.code == Code::UnknownTable && (dropped || is_gone(view.id)) => continue,
-                way => way?,
+                way => way.map_err(of_definition)?,
             };
             if fronts.iter().chain([&target]).any(|t| from.contains(&t.id)) {
                 let text = format!("Dependencies of the table {} are cyclic: {}", source.table_ref(), view.table_ref());
-                return Err(Error::new(Code::TooDeepRecursion, text));
+                return Err(of_definition(Error::new(Code::TooDeepRecursion, text)));
             }
             env.counters.used.note_path(Used::View, &[&*view.database, &*view.name]);
             env.counters.uses(&view.database, &view.name);
@@ -253,7 +262,8 @@ pub(super) fn with_rows_of_views(
                 env.cancel.check()?;
                 continue;
             }
-            if let Some(section) = made? {
+            let without_rows = |_: &Error| fills(env, &view, &source).and_then(|_| completes(env, &target));
+            if let Some(section) = made.map_err(|e| followers.told(e, &view, without_rows))? {
                 all.push(Came { section, from, fronts });
             }
         }
@@ -264,21 +274,6 @@ pub(super) fn with_rows_of_views(
     block.sections = in_pieces(env, sections.collect::<Result<_>>()?)?;
     weigh(&mut block)?;
     Ok(block)
-}
-
-/// What keeps any rows from a table, whatever their values: itself, a view that follows it or a table that this fills, whose
-/// definition has no meaning, or a cycle. `from`: the tables through which rows come to it.
-pub(super) fn without_meaning(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, from: &[TableId]) -> Option<TableRef> {
-    if from.contains(&table.id) || Completer::new(env, Arc::clone(table)).is_err() {
-        return Some(table.table_ref());
-    }
-    let from = [from, &[table.id]].concat();
-    env.shared.catalog.views_of(&table.database, &table.name).iter().find_map(|view| {
-        match fills(env, view, table).and_then(|_| way_to_rows(env, view)) {
-            Ok(way) => without_meaning(env, &way.target, &from),
-            Err(_) => Some(view.table_ref()),
-        }
-    })
 }
 
 /// The sections, with several in the place of one that has more rows than a batch of the log may have.
