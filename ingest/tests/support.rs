@@ -51,7 +51,7 @@ impl Schemas for Store {
 
 impl CatalogView for Store {
     fn databases(&self) -> Vec<Arc<Database>> {
-        Vec::new()
+        vec![Arc::new(Database { name: "default".into(), ..Database::default() })]
     }
     fn database(&self, _: &str) -> Option<Arc<Database>> {
         None

@@ -6,8 +6,8 @@ import pytest
 from test_otlp_http import post
 
 
-@pytest.mark.parametrize("ttl", ["toDateTime(Timestamp) + INTERVAL 365 DAY", "toDateTime(Timestamp) + INTERVAL 7 DAY WHERE Body != 'kept'"])
-def test_a_flag_that_is_raised_takes_no_row_sooner(own, ttl):
+@pytest.mark.parametrize("ttl", ["toDateTime(Timestamp) + INTERVAL 7 DAY WHERE Body != 'kept', toDateTime(Timestamp) + INTERVAL 365 DAY", "toDateTime(Timestamp) + INTERVAL 7 DAY WHERE Body != 'kept'"])
+def test_a_flag_that_is_raised_ends_no_rule_that_it_cannot_say(own, ttl):
     server = own("--retention-logs", "7d").start()
     server.query(f"ALTER TABLE otel_logs MODIFY TTL {ttl}")
     shown = server.query("SHOW CREATE otel_logs")

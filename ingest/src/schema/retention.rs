@@ -1,6 +1,6 @@
 //! How long the default tables keep their rows: what a start gives them, and the tables that it makes.
 //!
-//! Invariant: a TTL gets shorter only at the start whose flag is lower than that of the start before.
+//! Invariant: a TTL gets shorter only at a start whose flag is another than that of the start before.
 
 use super::{DATABASE, TABLES, TableDef, uuid_of};
 use olly_types::catalog::{CatalogCommand, Database};
@@ -72,6 +72,12 @@ fn wraps(present: &TableSchema, wanted: &TableSchema) -> bool {
     present.ttl_text == format!("toDateTime({}) + {}", time.name, interval_text(ttl.seconds))
 }
 
+/// Whether a table's TTL is one that a flag gives.
+fn is_plain(table: &TableSchema) -> bool {
+    let time = table.event_time.and_then(|id| table.column(id));
+    time.zip(table.ttl.as_ref()).is_some_and(|(time, ttl)| table.ttl_text == ttl_text(&time.name, ttl.seconds))
+}
+
 /// A table that has noted the retention of `wanted`; None where it has already. It gets that TTL too, if it is the server's own and in
 /// its place.
 fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
@@ -84,10 +90,11 @@ fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
     }
     let noted = noting(present, wanted.retention);
     let ttl = present.event_time.zip(wanted.ttl).map(|(column, ttl)| Ttl { column, seconds: ttl.seconds });
-    // Who raises the retention means no row to go sooner than a statement has said. Earlier versions did not note what it was.
+    // Who raises the retention means to end no rule that a flag cannot say. Earlier versions did not note whether it is raised.
     let takes_none =
         |ttl: &Ttl| present.ttl.as_ref().is_some_and(|own| own.column == ttl.column && own.seconds <= ttl.seconds);
-    let Some(ttl) = ttl.filter(|ttl| is_in_place && (!may_be_raised || takes_none(ttl))) else {
+    let is_another_flag = present.retention.is_some() && !present.detached && is_plain(present);
+    let Some(ttl) = ttl.filter(|ttl| is_in_place && (!may_be_raised || is_another_flag || takes_none(ttl))) else {
         return Some(noted);
     };
     if present.ttl_text != wanted.ttl_text {
