@@ -502,8 +502,7 @@ fn unknown_table(database: &str, name: &str) -> Error {
 }
 
 fn table_exists(t: &TableSchema) -> Error {
-    let detached = if t.detached { " (detached)" } else { "" };
-    Error::new(Code::TableAlreadyExists, format!("Table {}.{} already exists{detached}", t.database, t.name))
+    olly_types::catalog::name_is_taken(&t.database, &t.name, t.detached)
 }
 
 /// Earlier builds wrote a database's SETTINGS behind the name of its engine.

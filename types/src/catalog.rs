@@ -2,6 +2,7 @@
 
 use crate::ids::{TableId, UnixNanos};
 use crate::schema::{TableRef, TableSchema};
+use crate::{Code, Error};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -24,6 +25,12 @@ pub const SHARED_TABLES: &[&str] = &[
 /// Whether a name is that of one of [`SHARED_TABLES`].
 pub fn is_shared_table(database: &str, name: &str) -> bool {
     database == SHARED_DATABASE && SHARED_TABLES.contains(&name)
+}
+
+/// 57, for who wants a name that a table has.
+pub fn name_is_taken(database: &str, name: &str, detached: bool) -> Error {
+    let state = if detached { " (detached)" } else { "" };
+    Error::new(Code::TableAlreadyExists, format!("Table {database}.{name} already exists{state}"))
 }
 
 /// A database.

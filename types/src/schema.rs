@@ -544,10 +544,11 @@ impl TableSchema {
     pub fn merges_by_itself(&self) -> bool {
         !matches!(self.whole_setting("max_bytes_to_merge_at_max_space_in_pool"), Some(0 | 1))
     }
-    /// Whether expired parts go without a statement. ClickHouse drops them whatever their size, unless one of these limits is 0.
+    /// Whether expired parts go without a statement. ClickHouse drops them whatever their size, unless one of these limits is 0,
+    /// or the table is detached.
     pub fn expires_by_itself(&self) -> bool {
         let limits = ["max_bytes_to_merge_at_max_space_in_pool", "max_number_of_merges_with_ttl_in_pool"];
-        limits.iter().all(|limit| self.whole_setting(limit) != Some(0))
+        !self.detached && limits.iter().all(|limit| self.whole_setting(limit) != Some(0))
     }
     /// Whether the table was told to store repeated blocks once, or each of them: the window that its engine has in ClickHouse,
     /// where it was given. (How far back it looks is one limit for all tables, DESIGN D22.)

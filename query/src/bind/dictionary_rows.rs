@@ -119,7 +119,12 @@ impl Binder<'_> {
             // As in ClickHouse the rows outlive their LIFETIME while the source fails; not where it is this query that does.
             Err(e) if lifetime(made_by) != Lifetime::Query && e.code != Code::MemoryLimitExceeded => {
                 self.env.cancel.check()?;
-                return slot.get(Lifetime::Ever, uptime).ok_or(e);
+                let message = format!(
+                    "{}: while loading dictionary {}, whose source SHOW CREATE DICTIONARY names",
+                    e.message,
+                    schema.table_ref()
+                );
+                return slot.get(Lifetime::Ever, uptime).ok_or(Error { message, ..e });
             }
             Err(e) => return Err(e),
         };

@@ -73,6 +73,12 @@ pub fn unknown_table(env: &QueryEnv, db: &str, name: &str) -> Error {
         let near = nearest(db, known).first().map(|near| format!(". Maybe you meant {near}?")).unwrap_or_default();
         return Error::new(Code::UnknownDatabase, format!("Database {db} does not exist{near}"));
     }
+    if catalog.is_detached(db, name) {
+        return Error::new(
+            Code::UnknownTable,
+            format!("Table {db}.{name} does not exist: it is detached, until ATTACH TABLE"),
+        );
+    }
     // The nearest name of the same database; else one of another.
     let tables = |db: &str| -> Vec<String> {
         match db {

@@ -5,10 +5,10 @@
 
 use super::mutate::{Meant, is_told_by_equals};
 use crate::engine::execute::server_env;
-use crate::engine::{Settings, Shared};
+use crate::engine::{Engine, Settings, Shared};
 use crate::exec::{Ending, QueryEnv};
 use olly_types::partition::{self, Partitions};
-use olly_types::port::{CatalogView, Merges, PartInfo};
+use olly_types::port::{Merges, PartInfo};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, TableId, TenantId, limits};
 use std::collections::HashMap;
@@ -42,11 +42,6 @@ pub(super) struct Key {
 }
 
 impl Key {
-    /// Its table as the tenant calls it, else by the catalog of `all`: rows stay in one that OTLP has filled when it is renamed.
-    pub fn table(&self, env: &QueryEnv, all: &dyn CatalogView) -> Option<Arc<TableSchema>> {
-        env.shared.catalog.table_by_id(self.table).or_else(|| all.table_by_id(self.table))
-    }
-
     /// The partition as a statement would name it. The values leave the others unread; it is the text that says which parts are meant.
     pub fn meant(&self, table: &TableSchema) -> Meant {
         let typed = partition::values(&self.partition, &table.partition_types()).unwrap_or_default();
@@ -61,20 +56,25 @@ impl Key {
     }
 }
 
-/// Does `work` on a thread of the queries, and cancels it for writes, and when merges of this `kind` are stopped.
-pub(super) async fn watched<T: Send + 'static>(
-    shared: &Arc<Shared>,
+/// Does `work` with the key's table on a thread of the queries, and cancels it for writes, and when merges of this `kind` are stopped.
+/// Of a table that is no more nothing comes.
+pub(super) async fn watched<T: Default + Send + 'static>(
+    engine: &Engine,
     key: &Key,
     kind: Merges,
-    work: impl FnOnce(&Arc<QueryEnv>, &Key) -> Result<T> + Send + 'static,
+    work: impl FnOnce(&Arc<QueryEnv>, &Key, &Arc<TableSchema>) -> Result<T> + Send + 'static,
 ) -> Result<T> {
+    let shared = &engine.of(key.tenant);
+    // A tenant's rows stay in a table that OTLP has filled when that is renamed, and the tenant has no name for it then.
+    let table = shared.catalog.table_by_id(key.table).or_else(|| engine.shared().catalog.table_by_id(key.table));
+    let Some(table) = table else { return Ok(T::default()) };
     let mut settings = Settings::default();
     settings.set("max_threads", "1")?;
     let memory = shared.budget.child("for a merge", shared.budget.limit() / 100 * limits::MERGE_PERCENT);
     let env = Ending(server_env(shared, key.tenant, settings, memory)?);
     let parts = unmerged(shared, key.table);
     let (own, own_key) = (Arc::clone(&env.0), key.clone());
-    let mut work = shared.runtime.spawn_blocking(move || work(&own, &own_key));
+    let mut work = shared.runtime.spawn_blocking(move || work(&own, &own_key, &table));
     loop {
         if let Ok(done) = tokio::time::timeout(LOOK, &mut work).await {
             return done.map_err(|e| Error::new(Code::LogicalError, format!("the thread of a merge failed: {e}")))?;

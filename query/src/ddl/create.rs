@@ -18,7 +18,7 @@ use crate::sql::display::{format_expr, format_sorting_key};
 use crate::sql::name::column_name;
 use crate::sql::rewrite::columns_read;
 use crate::sql::{ast, expression_of};
-use olly_types::catalog::{CatalogCommand, is_shared_table};
+use olly_types::catalog::{CatalogCommand, is_shared_table, name_is_taken};
 use olly_types::port::{CatalogView, Proposer};
 use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, Engine, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, ColumnId, Error, Result, TableId, Type};
@@ -109,9 +109,7 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
     let replace = c.or_replace || c.replace;
     match &present {
         Some(_) if c.if_not_exists => return Ok(Outcome::Done),
-        Some(_) if !replace => {
-            return Err(Error::new(Code::TableAlreadyExists, format!("Table {database}.{name} already exists")));
-        }
+        Some(_) if !replace => return Err(name_is_taken(&database, name, false)),
         None if c.if_not_exists && env.shared.catalog.is_detached(&database, name) => return Ok(Outcome::Done),
         None if c.replace => {
             return Err(Error::new(Code::UnknownTable, format!("Table `{database}`.`{name}` doesn't exist")));
@@ -157,12 +155,7 @@ pub(super) fn place(env: &Arc<QueryEnv>, database: &str, name: &str) -> Result<O
 
 /// 57 where a detached table has a name, for a statement that stores rows before it takes the name.
 pub(super) fn not_detached(env: &QueryEnv, database: &str, name: &str) -> Result<()> {
-    let text = || format!("Table {database}.{name} already exists (detached)");
-    if env.shared.catalog.is_detached(database, name) {
-        Err(Error::new(Code::TableAlreadyExists, text()))
-    } else {
-        Ok(())
-    }
+    if env.shared.catalog.is_detached(database, name) { Err(name_is_taken(database, name, true)) } else { Ok(()) }
 }
 
 /// Inserts a query's rows.

@@ -194,15 +194,15 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
         let text = format!("Truncate is not supported by storage {}", rows.engine.name());
         return Err(Error::new(Code::NotImplemented, text));
     }
-    if rows.engine.has_rows() { truncate(env, &rows) } else { Ok(()) }
+    if rows.engine.has_rows() { truncatable(env, &rows).and_then(|()| truncate(env, &rows)) } else { Ok(()) }
 }
 
+/// Empties a table that is [`truncatable`].
 fn truncate(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<()> {
     if !table.engine.has_rows() {
         let text = format!("Truncate is not supported by storage {}", table.engine.name());
         return Err(Error::new(Code::NotImplemented, text));
     }
-    truncatable(env, table)?;
     env.shared.mutations.truncated(env.session.tenant.tenant, table.id);
     env.shared.parts.dropped(env.session.tenant.tenant, table.id, &Partitions::All, false);
     env.shared.runtime.clone().block_on(env.shared.proposer.truncate(table.id))

@@ -10,7 +10,7 @@ use super::background::{Key, LOOK, MergeFailures, REST, SECOND, overtaken, watch
 use super::mutate::wait;
 use crate::engine::{Engine, Shared};
 use crate::exec::QueryEnv;
-use olly_types::port::{CatalogView, Merges, Settle};
+use olly_types::port::{Merges, Settle};
 use olly_types::schema::TableSchema;
 use olly_types::{Result, TableId};
 use std::collections::BTreeMap;
@@ -86,9 +86,8 @@ pub async fn fold_merges(engine: Engine, failures: Arc<MergeFailures>, stop: imp
                 continue;
             };
             let began = Arc::new(OnceLock::new());
-            let (own, catalog) = (Arc::clone(&began), Arc::clone(&all.catalog));
-            let work = move |env: &Arc<QueryEnv>, key: &Key| fold(env, &*catalog, key, &own);
-            let left = watched(&engine.of(key.tenant), &key, Merges::All, work).await;
+            let own = Arc::clone(&began);
+            let left = watched(&engine, &key, Merges::All, move |env, key, table| fold(env, key, table, &own)).await;
             let left = left.inspect_err(|e| {
                 let Some(table) = all.catalog.table_by_id(key.table) else { return };
                 let (table, partition) = (table.table_ref(), &key.partition);
@@ -124,12 +123,11 @@ fn seen(all: &Shared) -> BTreeMap<Key, Seen> {
 
 /// Folds a partition, and answers the rows that are left. `began` is set when it has its turn: the wait for the table's mutations,
 /// flushes and merges does not count for its rest, which would be hours behind a long UPDATE.
-fn fold(env: &Arc<QueryEnv>, all: &dyn CatalogView, key: &Key, began: &OnceLock<i64>) -> Result<u64> {
-    let Some(table) = key.table(env, all) else { return Ok(0) };
+fn fold(env: &Arc<QueryEnv>, key: &Key, table: &Arc<TableSchema>, began: &OnceLock<i64>) -> Result<u64> {
     let settled = wait(env, env.shared.proposer.settle(table.id, Settle::Parts))?;
     let _ = began.set(env.shared.clock.uptime());
     let rows: u64 = key.parts(env).map(|p| p.rows).sum();
-    let gone = super::optimize::fold(env, &table, &key.meant(&table), None, Some(&*settled))?.ok_or_else(overtaken)?;
+    let gone = super::optimize::fold(env, table, &key.meant(table), None, Some(&*settled))?.ok_or_else(overtaken)?;
     tracing::debug!(table = %table.table_ref(), partition = key.partition, rows, gone, "folded");
     Ok(rows.saturating_sub(gone))
 }

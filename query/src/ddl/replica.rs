@@ -169,21 +169,23 @@ pub(super) fn left_to_others(env: &Arc<QueryEnv>, table: &TableSchema) -> Result
     if !table.engine.is_replicated() || table.view.is_some() {
         return Ok(false);
     }
-    let (old, mut others) = (table.table_ref(), others(env, &table.table_ref()));
+    let (old, others) = (table.table_ref(), others(env, &table.table_ref()));
     // One that is being filled goes where that fails, and would take the rows along.
-    let is_unfit = |t: &TableSchema| t.detached || is_unfinished(&t.name);
-    others.sort_by_key(|t| is_unfit(t));
-    let Some(heir) = others.first() else { return Ok(false) };
+    let Some(heir) = others.iter().find(|t| !t.detached && !is_unfinished(&t.name)) else {
+        let Some(unfit) = others.first() else { return Ok(false) };
+        let state = if unfit.detached { "detached" } else { "being filled" };
+        return Err(Error::unsupported(format!(
+            "DROP of {old} while its only replica {} is {state}",
+            unfit.table_ref()
+        )));
+    };
     let new = heir.table_ref();
-    if is_unfit(heir) {
-        let state = if heir.detached { "detached" } else { "being filled" };
-        return Err(Error::unsupported(format!("DROP of {old} while its only replica {new} is {state}")));
-    }
     let drop =
         CatalogCommand::DropTable { database: Arc::clone(&new.database), name: Arc::clone(&new.name), if_exists: true };
     let rename = CatalogCommand::RenameTables { moves: vec![(old, new.clone())], exchange: false };
     let owner = named(table, &new);
-    let mut steps: Vec<_> = others.iter().skip(1).map(|t| redefinition(t, standing_for(&owner, t))).collect();
+    let mut steps: Vec<_> =
+        others.iter().filter(|t| t.id != heir.id).map(|t| redefinition(t, standing_for(&owner, t))).collect();
     steps.push(redefinition(table, TableSchema { engine_arguments: heir.engine_arguments.clone(), ..table.clone() }));
     steps.extend([drop, rename]);
     propose(env, CatalogCommand::Together(steps))?;

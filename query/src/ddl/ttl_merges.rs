@@ -15,7 +15,7 @@ use arrow::array::AsArray;
 use arrow::datatypes::Int64Type;
 use olly_types::error::tried;
 use olly_types::partition::Partitions;
-use olly_types::port::{CatalogView, Merges, Settle, Settled};
+use olly_types::port::{Merges, Settle, Settled};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, ColumnId, Error, PartId, Result, SchemaVersion};
 use std::collections::{BTreeMap, BTreeSet};
@@ -114,9 +114,8 @@ pub async fn ttl_merges(engine: Engine, failures: Arc<MergeFailures>, stop: impl
                     continue;
                 };
                 let began = all.clock.uptime();
-                let catalog = Arc::clone(&all.catalog);
-                let work = move |env: &Arc<QueryEnv>, key: &Key| round(env, &*catalog, key, &parts);
-                let round = watched(&engine.of(key.tenant), &key, Merges::OfTtl, work).await;
+                let round =
+                    watched(&engine, &key, Merges::OfTtl, move |env, key, table| round(env, key, table, &parts)).await;
                 let round = round.unwrap_or_else(|e| Round { failed: Some(e), ..Round::default() });
                 if let (Some(error), Some(table)) = (&round.failed, all.catalog.table_by_id(key.table)) {
                     let (table, partition) = (table.table_ref(), &key.partition);
@@ -166,14 +165,15 @@ fn seen(all: &Shared) -> BTreeMap<Key, Seen> {
 }
 
 /// Looks at these parts, and applies the TTLs where that changes anything.
-fn round(env: &Arc<QueryEnv>, all: &dyn CatalogView, key: &Key, parts: &[PartId]) -> Result<Round> {
+fn round(env: &Arc<QueryEnv>, key: &Key, table: &Arc<TableSchema>, parts: &[PartId]) -> Result<Round> {
     let mut round = Round::default();
-    let table = key.table(env, all).filter(|table| needs_merges(table));
-    let Some(table) = table.filter(|_| !env.shared.proposer.doubts(env.context.now)) else { return Ok(round) };
+    if !needs_merges(table) || env.shared.proposer.doubts(env.context.now) {
+        return Ok(round);
+    }
     let env = &Arc::new(env.in_database(&table.database));
-    let expiry = Expiry { env, table: &table, occasion: Occasion::Merge, arrived_by: None };
+    let expiry = Expiry { env, table, occasion: Occasion::Merge, arrived_by: None };
     let mut merge =
-        TtlMerge { env, all, key, steps: expiry.steps()?, expiry, exposed: exposed(&table), unstored: BTreeSet::new() };
+        TtlMerge { env, key, steps: expiry.steps()?, expiry, exposed: exposed(table), unstored: BTreeSet::new() };
     let mut is_for_all = false;
     for &part in parts {
         let stored = merge.store_older(part);
@@ -206,8 +206,6 @@ struct Times {
 
 struct TtlMerge<'a> {
     env: &'a Arc<QueryEnv>,
-    /// The catalog of all tenants.
-    all: &'a dyn CatalogView,
     key: &'a Key,
     expiry: Expiry<'a>,
     steps: Vec<Step<'static>>,
@@ -326,7 +324,7 @@ impl TtlMerge<'_> {
 
     fn take(&self, step: Step<'_>, meant: &Meant, last: Option<&dyn Settled>) -> Result<()> {
         if self.env.shared.proposer.are_stopped(self.key.table, Merges::OfTtl)
-            || !self.key.table(self.env, self.all).is_some_and(|now| needs_merges(&now))
+            || !needs_merges(&*self.env.renewed(self.key.table)?)
         {
             return Err(Error::retry(Code::Aborted, "TTL merges were stopped meanwhile"));
         }

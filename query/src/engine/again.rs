@@ -1,8 +1,9 @@
-//! A SELECT that the node had no memory for, because others took it, begins anew when they have given it back. So does the search
-//! for the rows of a mutation.
+//! A SELECT that the node had no memory for, because others took it, begins anew when they have given it back.
 //!
-//! Who waits holds nothing but its text and its snapshots, so nobody waits for one who waits. They begin anew one at a time, or
+//! It holds nothing but its text and its snapshots meanwhile, so nobody waits for one who waits. They begin anew one at a time, or
 //! they would take the memory from each other again. Invariant: nothing of the result was given out before.
+//!
+//! The search for the rows of a mutation [is tried once more](or_on_one_thread) too, but waits for no turn, and keeps that of its table.
 
 use super::execute::select;
 use super::{Block, BlockSource};
@@ -56,10 +57,11 @@ async fn room(env: &QueryEnv) -> bool {
 /// on one thread, with or without [`room`]: the new rows of a mutation are written while its scans hold theirs, so that it may be
 /// in its own way. Called on a blocking thread.
 pub(crate) fn or_on_one_thread<T>(env: &Arc<QueryEnv>, find: impl Fn(&Arc<QueryEnv>) -> Result<T>) -> Result<T> {
+    let earlier_steps = env.counters.reads();
     match find(env) {
         Err(refused) if may_pass(&refused) => {
             crate::ddl::wait(env, async { Ok(tokio::time::timeout(PATIENCE, room(env)).await.is_ok()) })?;
-            env.counters.forget_reads();
+            env.counters.reset_reads(earlier_steps);
             find(&Arc::new(env.on_one_thread()?))
         }
         found => found,
@@ -96,7 +98,7 @@ impl Again {
             if !room.unwrap_or_else(|_| has_room(&self.env)) {
                 return Err(refused);
             }
-            self.env.counters.forget_reads();
+            self.env.counters.reset_reads(Default::default());
             let (env, sql) = (Arc::clone(&self.env), self.sql.clone());
             let begun = self.env.shared.runtime.spawn_blocking(move || from_text(&env, &sql)).await;
             match begun.map_err(|e| Error::new(Code::LogicalError, format!("the query's thread failed: {e}")))? {

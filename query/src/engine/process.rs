@@ -68,11 +68,18 @@ impl Phase {
 const MAX_TABLES: usize = 100;
 
 impl QueryCounters {
-    /// For a query that begins anew: what was read is read once more.
-    pub(super) fn forget_reads(&self) {
-        for count in [&self.read_rows, &self.counted_rows, &self.read_bytes, &self.total_rows] {
-            count.store(0, Ordering::Relaxed);
-        }
+    fn of_reads(&self) -> [&AtomicU64; 4] {
+        [&self.read_rows, &self.counted_rows, &self.read_bytes, &self.total_rows]
+    }
+
+    /// What has been read so far, for [`Self::reset_reads`].
+    pub(super) fn reads(&self) -> [u64; 4] {
+        self.of_reads().map(|count| count.load(Ordering::Relaxed))
+    }
+
+    /// For work that begins anew: what it has read since is read once more.
+    pub(super) fn reset_reads(&self, to: [u64; 4]) {
+        self.of_reads().into_iter().zip(to).for_each(|(count, before)| count.store(before, Ordering::Relaxed));
     }
 
     /// Whether a client may be told of them before the statement has answered. One that waits to be asked for its rows takes nothing else.

@@ -52,32 +52,32 @@ impl InsertPipeline for Engine {
         let place = PLACES.acquire().await.map_err(|e| Error::new(Code::LogicalError, e.to_string()))?;
         let work = move || {
             let _place = place;
-            followed(&env, if is_altered { completed(&env, done.blocks, derive)? } else { done })
+            let mut done = if is_altered { completed(&env, done.blocks, derive)? } else { done };
+            if are_followed(&*env.shared.catalog, &done.blocks) {
+                let blocks = done.blocks.into_iter().map(|mut block| {
+                    let answered = settle_trace_times(&*env.shared.catalog, &mut block);
+                    with_rows_of_views(&env, block, &Followers::but_for(answered))
+                });
+                done.blocks = blocks.collect::<Result<_>>()?;
+            }
+            Ok(done)
         };
         let worked = shared.runtime.spawn_blocking(work).await;
         worked.map_err(|e| Error::new(Code::LogicalError, format!("an insert's thread failed: {e}")))?
     }
 }
 
-/// With the rows of the views that follow.
-fn followed(env: &Arc<QueryEnv>, done: Completed) -> Result<Completed> {
-    if !are_followed(&*env.shared.catalog, &done.blocks) {
-        return Ok(done);
-    }
-    let blocks = done.blocks.into_iter().map(|mut block| {
-        let answered = settle_trace_times(&*env.shared.catalog, &mut block);
-        with_rows_of_views(env, block, &Followers::but_for(answered))
-    });
-    Ok(Completed { blocks: blocks.collect::<Result<_>>()?, ..done })
-}
-
-/// An error of a table or view as one that passes, where it comes `without_rows` too: the definition is at fault then, and a sender
-/// drops what is refused, unless it is told to send it again.
-pub(super) fn kept_for_later(e: Error, of: &TableSchema, without_rows: impl FnOnce(&Error) -> Result<()>) -> Error {
-    if e.is_cut_short() || !without_rows(&e).is_err_and(|own| own.code == e.code) {
+/// An error that is the fault of a definition as one that passes: a sender drops what is refused, unless it is told to send it again.
+pub(super) fn kept_for_later(e: Error, of: &TableSchema) -> Error {
+    if e.is_cut_short() {
         return e;
     }
     Error::retry(e.code, format!("{}. Look at the definition of {}", e.message, of.table_ref()))
+}
+
+/// Whether an error is the fault of a definition: it comes `without_rows` too.
+pub(super) fn is_of_definition(e: &Error, without_rows: impl FnOnce() -> Result<()>) -> bool {
+    !e.is_cut_short() && without_rows().is_err_and(|own| own.code == e.code)
 }
 
 /// Fails where a default or a constraint of a table has no meaning.
@@ -161,8 +161,9 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
             }
             let completion = match completion {
                 Some(whole) if whole.added.memory_bytes() <= room => whole,
-                _ => Completion::in_part(env, &table, &section.batch, room)
-                    .map_err(|e| kept_for_later(e, &table, |_| completes(env, &table)))?,
+                _ => Completion::in_part(env, &table, &section.batch, room).map_err(|e| {
+                    if is_of_definition(&e, || completes(env, &table)) { kept_for_later(e, &table) } else { e }
+                })?,
             };
             violated.extend(completion.apply(&mut section.batch)?);
             left = (!violated.is_empty()).then(|| section.clone());

@@ -5,7 +5,7 @@
 //! already is not given in again.
 
 use super::complete::Completer;
-use super::otlp::{completes, kept_for_later};
+use super::otlp::{completes, is_of_definition, kept_for_later};
 use super::part_order::{is_small, sorted};
 use super::partitions::Touched;
 use super::storable::Storable;
@@ -45,6 +45,7 @@ pub(super) struct Followers {
     began: Option<Began>,
     /// Views whose rows the block has already.
     answered: Vec<TableId>,
+    /// Its sender must be told to send again what a definition refuses ([`kept_for_later`]).
     is_otlp: bool,
 }
 
@@ -56,11 +57,6 @@ impl Followers {
     /// For OTLP: whatever views there are when a block comes, but for these.
     pub(super) fn but_for(answered: Vec<TableId>) -> Followers {
         Followers { fronts: Vec::new(), began: None, answered, is_otlp: true }
-    }
-
-    /// An error as the sender of the rows is told it: see [`kept_for_later`].
-    fn told(&self, e: Error, of: &TableSchema, without_rows: impl FnOnce(&Error) -> Result<()>) -> Error {
-        if self.is_otlp { kept_for_later(e, of, without_rows) } else { e }
     }
 
     /// Whether there are any.
@@ -204,7 +200,7 @@ pub(super) fn with_rows_of_views(
     mut block: WriteBlock,
     followers: &Followers,
 ) -> Result<WriteBlock> {
-    let Followers { fronts, began, answered, .. } = followers;
+    let Followers { fronts, began, answered, is_otlp } = followers;
     let catalog = Arc::clone(&env.shared.catalog);
     let came = |section| Came { section, from: Vec::new(), fronts: fronts.clone() };
     let mut all: Vec<Came> = std::mem::take(&mut block.sections).into_iter().map(came).collect();
@@ -230,11 +226,15 @@ pub(super) fn with_rows_of_views(
         if views.is_empty() {
             continue;
         }
-        let rows =
-            rows_of(env, &source, &section).map_err(|e| followers.told(e, &source, |_| completes(env, &source)))?;
+        let rows = match rows_of(env, &source, &section) {
+            Err(e) if *is_otlp && is_of_definition(&e, || completes(env, &source)) => {
+                return Err(kept_for_later(e, &source));
+            }
+            rows => rows?,
+        };
         for (followed, view) in views {
             let from: Vec<TableId> = from.iter().copied().chain([followed]).collect();
-            let of_definition = |e| followers.told(e, &view, |e| Err(e.clone()));
+            let of_definition = |e| if *is_otlp { kept_for_later(e, &view) } else { e };
             let Way { target, fronts, completing, .. } = match way_to_rows(env, &view) {
                 Err(e) if e.code == Code::UnknownTable && (dropped || is_gone(view.id)) => continue,
                 way => way.map_err(of_definition)?,
@@ -257,14 +257,12 @@ pub(super) fn with_rows_of_views(
             {
                 read.schema = Arc::new(shown_by(&front, &read.schema));
             }
-            let made = section_of(env, &view, completing, &target, read).map_err(told);
-            if ignores && made.is_err() {
-                env.cancel.check()?;
-                continue;
-            }
-            let without_rows = |_: &Error| fills(env, &view, &source).and_then(|_| completes(env, &target));
-            if let Some(section) = made.map_err(|e| followers.told(e, &view, without_rows))? {
-                all.push(Came { section, from, fronts });
+            let without_rows = || fills(env, &view, &source).and_then(|_| completes(env, &target));
+            match section_of(env, &view, completing, &target, read).map_err(told) {
+                Ok(made) => all.extend(made.map(|section| Came { section, from, fronts })),
+                Err(_) if ignores => env.cancel.check()?,
+                Err(e) if *is_otlp && is_of_definition(&e, without_rows) => return Err(kept_for_later(e, &view)),
+                Err(e) => return Err(e),
             }
         }
     }
@@ -420,7 +418,13 @@ fn follow(
         passed(&found);
         let target = view.target.as_ref().ok_or_else(|| not_written(found.engine))?;
         found = env.shared.catalog.table(&target.database, &target.name).ok_or_else(|| {
-            let text = format!("Target table '{target}' of view '{}' doesn't exist", table.table_ref());
+            let text = match env.shared.catalog.is_detached(&target.database, &target.name) {
+                true => format!(
+                    "The rows of {} are in {target}, which is detached: ATTACH TABLE {target}",
+                    table.table_ref()
+                ),
+                false => format!("Target table '{target}' of view '{}' doesn't exist", table.table_ref()),
+            };
             Error::new(Code::UnknownTable, text)
         })?;
     }

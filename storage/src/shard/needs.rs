@@ -106,7 +106,7 @@ impl Shard {
             let keeps = held.keeps_expired
                 || !has_ttl()
                 || self.options.stopped.has(*id, Merges::OfTtl)
-                || table.schema().is_some_and(|s| s.detached || !s.expires_by_itself());
+                || table.schema().is_some_and(|s| !s.expires_by_itself());
             let mut families: BTreeMap<(&[u8], i64), Vec<&OpenPart>> = BTreeMap::new();
             let mut expired = Vec::new();
             for p in table.parts.values().filter(|p| !inner.keeps(*id, p)) {
