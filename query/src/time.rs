@@ -50,10 +50,20 @@ pub fn has_whole_hours(zone: Zone) -> bool {
 
 /// Whether a zone has been a multiple of so many seconds from UTC since 1970, and is to be.
 pub fn has_whole(zone: Zone, seconds: i64) -> bool {
-    static KNOWN: Mutex<BTreeMap<(&str, i64), bool>> = Mutex::new(BTreeMap::new());
+    is_whole_from(0, zone, seconds)
+}
+
+/// The same since 1900.
+pub fn had_whole(zone: Zone, seconds: i64) -> bool {
+    is_whole_from(-1826, zone, seconds)
+}
+
+/// `first`: a fortnight, counted from 1970.
+fn is_whole_from(first: i64, zone: Zone, seconds: i64) -> bool {
+    static KNOWN: Mutex<BTreeMap<(&str, i64, i64), bool>> = Mutex::new(BTreeMap::new());
     // No offset lasted for less than a fortnight.
-    let found = || (0..1830).all(|fortnight| zone.offset_at(fortnight * 14 * 86_400) % seconds == 0);
-    zone == Zone::Utc || *KNOWN.lock().entry((zone.name(), seconds)).or_insert_with(found)
+    let found = || (first..1830).all(|fortnight| zone.offset_at(fortnight * 14 * 86_400) % seconds == 0);
+    zone == Zone::Utc || *KNOWN.lock().entry((zone.name(), seconds, first)).or_insert_with(found)
 }
 
 /// UTC offsets of many instants: neighbours usually share one, so the last answer's quarter of an hour is kept.

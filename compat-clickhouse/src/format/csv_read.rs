@@ -253,6 +253,18 @@ fn column_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &mut Colu
             return Ok(());
         }
     }
+    // ClickHouse trims a text where it finds what ends it: blanks at the very end of the data stay.
+    let rest = c.rest();
+    if matches!(rest.last(), Some(b' ' | b'\t'))
+        && o.csv_trim_whitespaces
+        && ty.base().is_string()
+        && bare_end(rest, o, o.csv.ends).0 == rest.len()
+    {
+        if !o.csv.leading_blanks {
+            blanks(c, o);
+        }
+        return csv_value(c, ty, &FormatOptions { csv_trim_whitespaces: false, ..o.clone() }, out).map(|_| ());
+    }
     csv_value(c, ty, o, out).map(|_| ())
 }
 

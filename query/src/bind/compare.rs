@@ -132,7 +132,9 @@ pub(super) fn by_element(function: &'static Function, a: Expr, b: Expr, context:
     } else {
         (a, b)
     };
-    let written = a.call("tuple").is_some() || b.call("tuple").is_some() || decimals(&a.ty) || decimals(&b.ty);
+    // Whole tuples that hold NULL itself give NULL, whatever else they hold.
+    let by_decimals = (decimals(&a.ty) || decimals(&b.ty)) && !holds_null(&a.ty) && !holds_null(&b.ty);
+    let written = a.call("tuple").is_some() || b.call("tuple").is_some() || by_decimals;
     let joined = match function.name {
         "equals" => "and",
         "notEquals" => "or",
@@ -221,6 +223,11 @@ fn has_text_for_enum(tuple: &Expr, types: &[(Option<std::sync::Arc<str>>, Type)]
 /// Whether it is a tuple with a Decimal, which beside a number that its storage does not hold is an error.
 fn decimals(ty: &Type) -> bool {
     matches!(ty, Type::Tuple(e) if e.iter().any(|(_, t)| t.base().is_decimal() || decimals(t)))
+}
+
+/// Whether it is a tuple with an element that can be nothing but NULL.
+fn holds_null(ty: &Type) -> bool {
+    matches!(ty, Type::Tuple(e) if e.iter().any(|(_, t)| *t.base() == Type::Nothing))
 }
 
 /// Elements of a tuple that is written out, or a literal.

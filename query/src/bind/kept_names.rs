@@ -74,9 +74,13 @@ pub(super) fn taken_off(function: &Function, args: &mut [Expr]) -> Option<Type> 
 fn keeps_first(function: &Function, first: &Expr, args: &[Expr]) -> bool {
     let plain = first.ty.without_simple();
     let alike = args.iter().all(|a| a.ty.without_simple().unnamed() == plain.unnamed());
+    let is_geo = matches!(first.ty, Type::Geo(_));
     match function.name {
         // The dictionary of the result is made anew.
         name if matches!(plain, Type::LowCardinality(_)) && !WITHOUT_DICTIONARY.contains(&name) => false,
+        "nullIf" | "toNullable" if is_geo => true,
+        "defaultValueOfArgumentType" | "firstNonDefault" if is_geo => alike,
+        "least" | "greatest" if is_geo => !args.iter().any(|a| a.ty.is_nullable()),
         "least" | "greatest" if !plain.base().is_number() => true,
         "arrayConcat" => alike,
         "reverse" => !matches!(plain.unnamed(), Type::Tuple(_)),
@@ -89,6 +93,9 @@ pub(super) fn given_back(named: Type, result: &Type) -> Option<Type> {
     match (named.simple(), result) {
         (Some(simple), _) if simple.unnamed() == result => Some(simple.clone()),
         (Some(simple), Type::Nullable(t)) if *simple.unnamed() == **t => Some(Type::nullable(simple.clone())),
+        (None, Type::Nullable(t)) if matches!(named, Type::Geo(_)) && *named.unnamed() == **t => {
+            Some(Type::nullable(named))
+        }
         (None, Type::Array(item)) if matches!(&named, Type::Array(own) if own.without_simple() == **item) => {
             Some(named)
         }

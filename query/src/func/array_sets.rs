@@ -49,13 +49,16 @@ fn wide_products(list: &ListArray, numbers: &[i256], wide: Wide) -> Result<Array
     Ok(array(list.offsets().windows(2).map(product).collect::<Vec<f64>>()))
 }
 
-/// The product of decimals, which is a float only at the end; None where 128 bits do not hold its digits.
+/// The product of decimals, which is a float only at the end. It wraps in 128 bits, as ClickHouse's does; None where they do not
+/// hold one of more than 38 digits behind the point, which that refuses.
 fn decimal_product(digits: &[i128], scale: u8) -> Option<f64> {
     if digits.contains(&0) {
         return Some(0.0);
     }
-    let product = digits.iter().try_fold(1i128, |product, n| product.checked_mul(*n))?;
-    Some(product as f64 / ten_to(u8::try_from(usize::from(scale) * digits.len()).ok()?))
+    let scale = u8::try_from(usize::from(scale) * digits.len()).ok()?;
+    let times =
+        |product: i128, n: &i128| if scale > 38 { product.checked_mul(*n) } else { Some(product.wrapping_mul(*n)) };
+    Some(digits.iter().try_fold(1i128, times)? as f64 / ten_to(scale))
 }
 
 pub const FUNCTIONS: &[Function] = &[

@@ -161,24 +161,20 @@ fn difference(call: &Call<'_>, whole: bool) -> Result<ArrayRef> {
             out.push(steps);
             continue;
         }
-        let seconds = (from.0, to.0);
+        let (seconds, ticks) = ((from.0, to.0), (from.1, to.1));
         let (from, to) = (nanos(from, a.per_second()), nanos(to, b.per_second()));
         let forward = if wraps { from as i64 <= to as i64 } else { from <= to };
-        if time::unit_digits(unit) > 0 || whole && unit == Second && forward == (from <= to) {
-            let per_unit: i128 = match unit {
-                Nanosecond => 1,
-                Microsecond => 1_000,
-                Millisecond => 1_000_000,
-                _ => 1_000_000_000,
-            };
-            let borders = if whole {
-                (to - from) / per_unit
-            } else {
-                // Digits are cut off, which before 1970 is towards it.
-                let at = |n: i128| n / per_unit;
-                at(nanos(b.utc(row, &mut zb), b.per_second())) - at(nanos(a.utc(row, &mut za), a.per_second()))
-            };
-            out.push(borders as i64);
+        if time::unit_digits(unit) > 0 || unit == Second {
+            let per_unit = 10i64.pow(9 - u32::from(time::unit_digits(unit)));
+            // Digits are cut off, which before 1970 is towards it.
+            let at = |n: i128| n / i128::from(per_unit);
+            let n = if unit == Second { steps } else { (at(to) - at(from)) as i64 };
+            if !whole {
+                out.push(n);
+                continue;
+            }
+            let (ra, rb) = (fraction(ticks.0, a.per_second()) % per_unit, fraction(ticks.1, b.per_second()) % per_unit);
+            out.push(if forward { n.wrapping_sub(i64::from(ra > rb)) } else { n.wrapping_add(i64::from(rb > ra)) });
             continue;
         }
         let ((la, ta), (lb, tb)) = (a.local(row, &mut za), b.local(row, &mut zb));
@@ -189,7 +185,8 @@ fn difference(call: &Call<'_>, whole: bool) -> Result<ArrayRef> {
         };
         let n = match unit {
             Second | Minute | Hour => steps,
-            Day => b.kept_day(row, &mut zb).wrapping_sub(a.kept_day(row, &mut za)),
+            Day => day_number(b.kept_day(row, &mut zb), &call.types[2])
+                .wrapping_sub(day_number(a.kept_day(row, &mut za), &call.types[1])),
             Week => week(db, &call.types[2]) - week(da, &call.types[1]),
             Month => months(db) - months(da),
             Quarter => months(db).div_euclid(3) - months(da).div_euclid(3),
@@ -200,7 +197,6 @@ fn difference(call: &Call<'_>, whole: bool) -> Result<ArrayRef> {
             continue;
         }
         // One border less counts where the clock of the earlier time shows more within the unit.
-        let fraction = |ticks: i64, per: i128| ticks * (1_000_000_000 / per) as i64;
         // Of a date that is the clock of its first moment, which is no midnight where clocks skip it.
         let clock = |instants: &Instants, local: i64, first: i64, offsets: &mut Offsets| {
             if instants.is_days() { local + offsets.local(first).rem_euclid(86_400) } else { local }
@@ -223,6 +219,18 @@ fn difference(call: &Call<'_>, whole: bool) -> Result<ArrayRef> {
         });
     }
     Ok(array(out))
+}
+
+/// Ticks below a second as ClickHouse compares them: by milli-, micro- and nanoseconds, of which the last that the precision begins are
+/// not filled up with zeros. So .5 of a DateTime64(1) is less than .400 of a DateTime64(3).
+fn fraction(ticks: i64, per_second: i128) -> i64 {
+    let (milli, micro) = ((per_second as i64 / 1_000).max(1), (per_second as i64 / 1_000_000).max(1));
+    ticks / milli * 1_000_000 + ticks % milli / micro * 1_000 + ticks % micro
+}
+
+/// Number of a day. That of a DateTime has 16 bits, as in ClickHouse: its first hours west of Greenwich are of a day in 2149.
+fn day_number(day: i64, ty: &Type) -> i64 {
+    if matches!(ty.base(), Type::DateTime(_)) { i64::from(day as u16) } else { day }
 }
 
 /// Number of a day's week; before 1970 as ClickHouse divides, towards zero. Days before its table, which begins in 1900,

@@ -8,7 +8,7 @@ use crate::time::{self, Instants, Offsets, since_monday, since_sunday};
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
 use olly_types::text::{Zone, civil_from_days, days_from_civil};
-use olly_types::ty::{FIRST_DAY_OF_TABLE, IntervalUnit};
+use olly_types::ty::{FIRST_DAY, FIRST_DAY_OF_TABLE, IntervalUnit};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -41,7 +41,7 @@ pub const FUNCTIONS: &[Function] = &[
     start!("toStartOfFifteenMinutes", Minute, 15, "Start of the fifteen-minute interval."),
     Function {
         // Counted from the epoch, whatever the zone.
-        eval: |c| start_in(c, IntervalUnit::Minute, &Vals::One(30), Zone::Utc, true),
+        eval: |c| start_by_result(c, IntervalUnit::Minute, &Vals::One(30), Zone::Utc, true),
         ..start!("timeSlot", Minute, 30, "Start of the half hour.")
     },
     start!("toStartOfHour", Hour, 1, "Start of the hour."),
@@ -178,7 +178,32 @@ fn start(call: &Call<'_>, unit: IntervalUnit, n: i64) -> Result<ArrayRef> {
         Type::DateTime(_) | Type::DateTime64(..) => time::zone_of(call.result, call.context)?,
         _ => call_zone(call, 1)?,
     };
+    if matches!(unit, IntervalUnit::Minute | IntervalUnit::Hour | IntervalUnit::Day) {
+        return start_by_result(call, unit, &Vals::One(n), zone, true);
+    }
     start_in(call, unit, &Vals::One(n), zone, true)
+}
+
+/// [`start_of_cut`] for the wider results of `enable_extended_results_for_datetime_functions`, else [`start_in`].
+fn start_by_result(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone, clamp: bool) -> Result<ArrayRef> {
+    match call.result {
+        Type::Date32 | Type::DateTime64(..) => start_of_cut(call, unit, n, zone, clamp),
+        _ => start_in(call, unit, n, zone, clamp),
+    }
+}
+
+/// As [`start_in`], but for seconds and longer units a fraction is cut off first, before 1970 towards it.
+fn start_of_cut(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone, clamp: bool) -> Result<ArrayRef> {
+    let mut args = call.args.to_vec();
+    if let (false, Type::DateTime64(p, _), Some(Column::Array(times) | Column::Const(times))) =
+        (time::unit_digits(unit) > 0, &call.types[0], args.first())
+    {
+        let per = 10i64.pow(u32::from(*p));
+        let whole = array(natives::<i64>(times)?.into_iter().map(|v| v / per * per).collect::<Vec<i64>>());
+        let constant = matches!(args.first(), Some(Column::Const(_)));
+        args[0] = if constant { Column::Const(whole) } else { Column::Array(whole) };
+    }
+    start_in(&Call { args: &args, ..*call }, unit, n, zone, clamp)
 }
 
 /// A result that its type doesn't hold is the type's nearest value with `clamp`, else it wraps.
@@ -193,6 +218,7 @@ fn start_in(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone, clam
     let days_out = matches!(call.result.base(), Type::Date | Type::Date32);
     let given = |seconds: i64| if days_out { seconds.div_euclid(86_400).into() } else { i128::from(seconds) * result };
     let wholes = (time::has_whole(zone, 60), time::has_whole_hours(zone));
+    let mut early_wholes = None;
     let mut out = Vec::with_capacity(call.rows);
     // Neighbours mostly begin together: the last start, and the ticks for which it is known to hold.
     let keeps = n.is_const() && !instants.is_days();
@@ -223,6 +249,16 @@ fn start_in(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone, clam
                 let total = i128::from(seconds) * result + i128::from(ticks) * result / own;
                 out.push(total - total.rem_euclid(step));
                 continue;
+            }
+            // Before 1970 all offsets since 1900 count, and ClickHouse's table of days, which for these begins on its third day.
+            Second | Minute if (FIRST_DAY * 86_400..0).contains(&seconds) => {
+                let wholes =
+                    early_wholes.get_or_insert_with(|| (time::had_whole(zone, 60), time::had_whole(zone, 3600)));
+                let (width, whole) = clock_width(unit, n, *wholes);
+                let day = offsets.local(seconds).div_euclid(86_400);
+                let from = if whole && seconds >= (FIRST_DAY_OF_TABLE + 2) * 86_400 { 0 } else { offsets.day(day) };
+                alike = None;
+                given(seconds - (seconds - from).rem_euclid(width))
             }
             Second | Minute | Hour => {
                 let (width, whole) = clock_width(unit, n, wholes);
@@ -442,7 +478,7 @@ fn interval_start(call: &Call<'_>) -> Result<ArrayRef> {
         return interval_origin::start(call, unit);
     }
     let clamp = call.types[0] != Type::Date32;
-    start_in(call, unit, &vals::<i64>(call, 1)?, call_zone(call, 2)?, clamp)
+    start_by_result(call, unit, &vals::<i64>(call, 1)?, call_zone(call, 2)?, clamp)
 }
 
 /// `date_trunc` knows units by their whole names only.
@@ -466,17 +502,6 @@ fn trunc(call: &Call<'_>) -> Result<ArrayRef> {
         let per = 10i64.pow(u32::from(*p));
         return Ok(array(vals::<i64>(call, 1)?.each(call.rows, |v| v / per)));
     }
-    // Before 1970 a fraction is cut off towards it.
-    let mut args = call.args[1..].to_vec();
-    if let (false, Type::DateTime64(p, _), Some(Column::Array(times) | Column::Const(times))) =
-        (time::unit_digits(unit) > 0, &call.types[1], args.first())
-    {
-        let per = 10i64.pow(u32::from(*p));
-        let whole = array(natives::<i64>(times)?.into_iter().map(|v| v / per * per).collect::<Vec<i64>>());
-        let constant = matches!(args.first(), Some(Column::Const(_)));
-        args[0] = if constant { Column::Const(whole) } else { Column::Array(whole) };
-    }
-    let inner =
-        Call { args: &args, types: &call.types[1..], result: call.result, rows: call.rows, context: call.context };
-    start_in(&inner, unit, &Vals::One(1), call_zone(&inner, 1)?, true)
+    let inner = Call { args: &call.args[1..], types: &call.types[1..], ..*call };
+    start_of_cut(&inner, unit, &Vals::One(1), call_zone(&inner, 1)?, true)
 }

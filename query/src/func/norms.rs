@@ -402,5 +402,7 @@ fn cosine(args: &[Expr], context: &EvalContext) -> Result<Expr> {
     let product = call_named("dotProduct", args.to_vec(), context)?;
     let lengths = call_named("multiply", vec![length(0)?, length(1)?], context)?;
     let cosine = call_named("divide", vec![product, lengths], context)?;
-    call_named("minus", vec![super::composed::number(1), cosine], context)
+    let distance = call_named("minus", vec![super::composed::number(1), cosine], context)?;
+    // Of elements that may be NULL ClickHouse computes none.
+    Ok(if distance.ty.is_nullable() { Expr::literal(Value::Null, distance.ty) } else { distance })
 }

@@ -8,7 +8,7 @@
 use super::arithmetic::{ended, float_vals, least_division, zero_division};
 use super::math::{Mode, greatest_power};
 use super::num::*;
-use super::wide_cast::from_float;
+use super::wide_cast::{from_float, from_float32};
 use super::{Arg, Call, long_double};
 use crate::with_native;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, FixedSizeBinaryArray};
@@ -185,9 +185,12 @@ pub(super) fn int_div(call: &Call<'_>, or_zero: bool) -> Result<ArrayRef> {
     let (a, b) = (&call.types[0], &call.types[1]);
     if a.is_float() || b.is_float() {
         let (x, y) = (float_vals(call, 0)?, float_vals(call, 1)?);
-        let values = try_zip(&x, &y, call.rows, |x, y| match (x / y).trunc() {
+        // An integer beside a Float32 is divided as one.
+        let single = [a, b].into_iter().all(|ty| *ty == Type::Float32 || shape(ty).is_some());
+        let ratio = |x: f64, y: f64| if single { f64::from(x as f32 / y as f32) } else { (x / y).trunc() };
+        let values = try_zip(&x, &y, call.rows, |x, y| match ratio(x, y) {
             _ if or_zero && y == 0.0 => Ok(i256::ZERO),
-            q if q.is_finite() => Ok(from_float(q)),
+            q if q.is_finite() => Ok(if single { from_float32(q) } else { from_float(q) }),
             _ => {
                 let text = "Cannot perform integer division on infinite or too large floating point numbers";
                 Err(Error::new(Code::IllegalDivision, text))

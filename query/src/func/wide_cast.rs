@@ -146,7 +146,7 @@ fn doubles(v: f64) -> i256 {
 }
 
 /// Beyond 64 bits a Float32 is 2^63, with its sign.
-fn from_float32(v: f64) -> i256 {
+pub(super) fn from_float32(v: f64) -> i256 {
     let edge = 2f64.powi(63);
     i256::from_i128(v.clamp(-edge, edge) as i128)
 }
