@@ -120,6 +120,24 @@ impl Watch {
         self.budget.reclaim(over);
     }
 
+    /// Awaits a `recovery`, and warns where it brings back more rows than this budget would have let in. None of them is flushed before
+    /// it ends, so a process that is killed for them is killed at each start.
+    pub async fn during<T>(&self, recovery: impl Future<Output = T>) -> T {
+        let (mut recovery, mut has_warned) = (std::pin::pin!(recovery), false);
+        loop {
+            let done = tokio::time::timeout(LOOK, &mut recovery).await;
+            if !has_warned && self.stays.get().is_some_and(|s| s.memtables.used() / 2 > s.memtables.limit()) {
+                has_warned = true;
+                tracing::warn!(
+                    "the log has more rows to recover than fit into this --memory: if the start is killed for that, start once with the memory that it had (docs/operate/configure.md#memory)"
+                );
+            }
+            if let Ok(done) = done {
+                return done;
+            }
+        }
+    }
+
     /// Keeps the record until `stop`, also while nobody reserves.
     pub async fn keep(self: Arc<Watch>, stop: CancellationToken) {
         loop {

@@ -143,9 +143,12 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let began = std::time::Instant::now();
     let node_env = env.clone();
     let refused = |e: Error| doors::not_opened(&config.data, &e);
-    let node = tokio::task::spawn_blocking(move || Node::open(node_env, options)).await?.map_err(refused)?;
-    let node = Arc::new(node);
-    node.wait_for_recovery().await.map_err(refused)?;
+    let recovery = async {
+        let node = tokio::task::spawn_blocking(move || Node::open(node_env, options)).await?.map_err(refused)?;
+        node.wait_for_recovery().await.map_err(refused)?;
+        anyhow::Ok(Arc::new(node))
+    };
+    let node = watch.during(recovery).await?;
     tracing::info!(seconds = began.elapsed().as_secs_f32(), "what the log and the manifests hold is recovered");
     match std::fs::create_dir_all(&spill) {
         // The first query that spills makes it.

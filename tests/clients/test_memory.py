@@ -292,3 +292,15 @@ def test_what_sessions_keep_has_a_share_beside_which_queries_go_on(own):
     until(lambda: taken(setting, "last", 1), 10, "the room of a session that has ended")
     with pytest.raises(QueryError, match="at most 1024"):
         server.query("SELECT 1", session_id="x" * 1025)
+
+
+def test_a_start_with_less_memory_than_its_log_needs_warns_and_has_all_rows(own):
+    server, tables = own("--memory", "8GiB").start(), [f"t{n}" for n in range(4)]
+    for table in tables:
+        server.query(f"CREATE TABLE {table} (k UInt64, s String) ENGINE = MergeTree ORDER BY k")
+        server.query(f"INSERT INTO {table} SELECT number, concat(toString(number), repeat('x', 20000)) FROM numbers(2500)")
+    server.kill()
+    server.flags = ["--memory", "256MiB"]
+    server.start()
+    until(lambda: "more rows to recover than fit" in "".join(server.log), what="the warning")
+    assert server.client().rows("SELECT DISTINCT total_rows FROM system.tables WHERE name LIKE 't_' AND database = 'default'") == [[2500]]

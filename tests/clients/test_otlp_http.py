@@ -480,6 +480,9 @@ def test_an_alter_that_would_stop_a_signal_is_refused(own, service):
             server.query(f"ALTER TABLE otel_logs {command}")
     with pytest.raises(QueryError, match="Code: 524.*EventName.* cannot be MATERIALIZED"):
         server.query("ALTER TABLE otel_logs MODIFY COLUMN EventName MATERIALIZED Body")
+    made = server.query("SHOW CREATE otel_logs FORMAT TSVRaw").replace("CREATE", "CREATE OR REPLACE", 1)
+    with pytest.raises(QueryError, match="Code: 524.*EventName.* cannot be MATERIALIZED"):
+        server.query(made.replace("`EventName` String", "`EventName` String MATERIALIZED Body"))
     for command in ("ADD COLUMN more UInt8", "MODIFY COLUMN more UInt16", "DROP COLUMN more", "CLEAR COLUMN EventName"):
         server.query(f"ALTER TABLE otel_logs {command}")
     send_bodies(server, service, "a")

@@ -3,7 +3,7 @@
 use super::parts::{ColumnBytes, parts_and_marks};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
 use olly_query::bind::{information_schema, tables_of_merge};
-use olly_query::ddl::{inner_of, key_reads, needed_tables};
+use olly_query::ddl::{inner_of, needed_tables, reads_whole};
 use olly_query::engine::{SystemContext, SystemTables};
 use olly_query::exec::TableRows;
 use olly_query::sql::without_secrets;
@@ -401,9 +401,15 @@ fn may_be_sparse(t: &TableSchema, c: &ColumnDef) -> bool {
     t.engine.is_merge_tree() && c.is_stored() && !never && ratio.is_none_or(|ratio| ratio < 1.0)
 }
 
-/// Whether a list of expressions reads a column.
+/// Whether a list of expressions reads a column; to ClickHouse a subcolumn is another one.
 fn mentions(text: &str, c: &ColumnDef) -> bool {
-    olly_query::ddl::reads(&format!("tuple({text})"), &c.name)
+    reads_whole(&format!("tuple({text})"), &c.name)
+}
+
+/// The same of the columns of a key.
+fn key_mentions(t: &TableSchema, key: &[olly_types::ColumnId], c: &ColumnDef) -> bool {
+    let is_made_of = |k: &ColumnDef| k.hidden && k.default.as_deref().is_some_and(|text| mentions(text, c));
+    key.iter().filter_map(|id| t.column(*id)).any(|k| k.id == c.id || is_made_of(k))
 }
 
 fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
@@ -417,7 +423,7 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             let (bytes, uncompressed) = sizes.sum(&t, c);
             // MODIFY ORDER BY changes the text alone; one with DESC is no expression.
             let sorted =
-                if t.descending.is_empty() { mentions(&t.sort_key_text, c) } else { key_reads(&t, &t.sort_key, c) };
+                if t.descending.is_empty() { mentions(&t.sort_key_text, c) } else { key_mentions(&t, &t.sort_key, c) };
             let mut row = vec![
                 s(&t.database),
                 s(&t.name),
@@ -430,7 +436,7 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 u(uncompressed),
                 u(0u64),
                 s(&c.comment),
-                flag(key_reads(&t, &t.partition_key, c)),
+                flag(key_mentions(&t, &t.partition_key, c)),
                 flag(sorted),
                 flag(sorted && (primary.is_empty() || mentions(primary, c))),
                 flag(mentions(&t.sampling_key_text, c)),

@@ -44,6 +44,9 @@ impl Binder<'_> {
         given: &[(Value, Type)],
         args: &[Expr],
     ) -> Result<Vec<Value>> {
+        if let Some(arg) = args.first().filter(|_| !f.form.is_stored()) {
+            interpolates_no_decimals(name, &arg.ty)?;
+        }
         let mut values: Vec<Value> = given.iter().map(|(value, ty)| parameter(value, ty)).collect();
         let (Some((value, ty)), Some(arg)) = (given.first(), args.first()) else { return Ok(values) };
         if Combined::find(name).is_some_and(|function| matches!(function.base().first_parameter, FirstParameter::Grid))
@@ -119,6 +122,13 @@ fn digits_of_times(ty: &Type) -> Option<u8> {
         Type::AggregateFunction(state) => digits_of_times(state.arguments.first()?),
         _ => None,
     }
+}
+
+/// 43 for decimals in `quantileExactInclusive` and `…Exclusive`, which have an answer for the sake of stored texts.
+fn interpolates_no_decimals(name: &str, ty: &Type) -> Result<()> {
+    let is_one = |own: &str| own.ends_with("ExactInclusive") || own.ends_with("ExactExclusive");
+    let found = first_arguments(name, ty).into_iter().find(|(declared, ty)| is_one(declared.name) && ty.is_decimal());
+    found.map_or(Ok(()), |(declared, ty)| Err(crate::func::num::illegal(ty, declared.name)))
 }
 
 /// The aggregate inside of a name's suffixes, with each type in which these give it a first argument: several behind -Tuple, and none

@@ -111,7 +111,11 @@ impl<'a> Binder<'a> {
                     let text = format!("Function {} takes two arguments, but {} are given", f.name, f.args.len());
                     return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
                 };
-                return self.distinct_call(self.expr(a, s)?, self.expr(b, s)?, lower == "isdistinctfrom");
+                let (a, b) = (self.expr(a, s)?, self.expr(b, s)?);
+                if !f.form.is_stored() {
+                    super::refused_calls::are_compared(&a, &b)?;
+                }
+                return self.distinct_call(a, b, lower == "isdistinctfrom");
             }
             "getsubcolumn" => {
                 let [value, part] = f.args.as_slice() else {

@@ -277,12 +277,18 @@ impl Binder<'_> {
             return Err(Error::unsupported("additional_result_filter beside WITH TOTALS"));
         }
         let parsed = crate::sql::parse_expression(text.as_bytes(), Default::default())?;
-        let columns = bound.columns.clone();
+        let mut columns = bound.columns.clone();
         let (plan, source) = subquery_source(bound, None);
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(source);
         scope.forbid = Some(Clause::ResultFilter);
         let predicate = self.expr(&parsed, &mut scope)?;
+        // ClickHouse puts the columns that it reads first. Those of a dictionary's source may go by their places.
+        if self.answers.get() {
+            let mut read = Vec::new();
+            predicate.visit(&mut |e| read.extend(e.as_column()));
+            columns.sort_by_key(|c| read.iter().position(|id| *id == c.id).unwrap_or(usize::MAX));
+        }
         Ok(Bound { plan: super::select::filter(plan, predicate, "additional_result_filter")?, columns, totals: None })
     }
 }

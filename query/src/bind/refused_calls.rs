@@ -28,6 +28,12 @@ pub(super) fn check(written: &str, function: &str, args: &[Expr], context: &Eval
         (_, [_, set]) if function.ends_with("IgnoreSet") && (set.as_literal().is_none() || set.ty.is_nullable()) => {
             Err(Error::unsupported(format!("{function} of a set that is no constant, or Nullable")))
         }
+        (_, [x, rest @ ..]) if matches!(x.ty.base(), Type::Date32 | Type::Ipv4) && gives_bits(function, rest) => {
+            Err(illegal(&x.ty, function))
+        }
+        ("equals" | "notEquals" | "less" | "greater" | "lessOrEquals" | "greaterOrEquals", [a, b]) => {
+            are_compared(a, b)
+        }
         ("hex" | "bin", [arg]) => has_digits(function, arg.ty.base()),
         ("transform", [x, sought, ..]) => {
             can_be_found(sought, x.ty.base(), context)?;
@@ -79,6 +85,29 @@ pub(super) fn check(written: &str, function: &str, args: &[Expr], context: &Eval
         }
         _ => Ok(()),
     }
+}
+
+/// Whether a call reinterprets its first argument as anything but a text.
+fn gives_bits(function: &str, rest: &[Expr]) -> bool {
+    match (function.strip_prefix("reinterpret"), rest) {
+        (Some(""), [ty]) => {
+            let name = ty.as_literal().and_then(Value::as_bytes);
+            name.is_some_and(|name| Type::parse(&String::from_utf8_lossy(name)).is_ok_and(|ty| !ty.base().is_string()))
+        }
+        (Some(to), []) => to.starts_with("As") && !to.ends_with("String"),
+        _ => false,
+    }
+}
+
+/// 48 for a comparison of empty tuples, of which one may be written as a text.
+pub(super) fn are_compared(a: &Expr, b: &Expr) -> Result<()> {
+    let meets = |a: &Expr, b: &Expr| has_empty_tuple(&a.ty) && (has_empty_tuple(&b.ty) || b.ty.base().is_string());
+    if meets(a, b) || meets(b, a) { Err(Error::unsupported("Comparison of zero-sized tuples")) } else { Ok(()) }
+}
+
+/// Tuples are compared element by element, arrays as a whole.
+fn has_empty_tuple(ty: &Type) -> bool {
+    matches!(ty.base(), Type::Tuple(parts) if parts.is_empty() || parts.iter().any(|(_, part)| has_empty_tuple(part)))
 }
 
 fn has_32_bits(name: &str) -> bool {

@@ -193,6 +193,17 @@ pub(super) fn definition(
     Ok((schema, fill))
 }
 
+/// Refuses a new table to have a column MATERIALIZED that OTLP gives, as an ALTER is refused to make it so.
+fn computes_nothing_of_otlp(env: &QueryEnv, table: &TableSchema) -> Result<()> {
+    let is_filled = is_shared_table(&table.database, &table.name);
+    let Some(check) = env.shared.facts.check_alter.filter(|_| is_filled) else { return Ok(()) };
+    let mut given = table.clone();
+    for column in given.columns.iter_mut().filter(|c| !c.hidden && c.default_kind == DefaultKind::Materialized) {
+        column.default_kind = DefaultKind::Default;
+    }
+    check(&given, table)
+}
+
 /// The same, also of the statement that a copy stands for.
 fn described(env: &Arc<QueryEnv>, c: &ast::CreateTable, database: &str) -> Result<(TableSchema, Option<ast::Query>)> {
     // The statement's own keeps the tables that its query has found, for filling the new one.
@@ -327,6 +338,8 @@ fn described(env: &Arc<QueryEnv>, c: &ast::CreateTable, database: &str) -> Resul
         }
     }
     schema.columns = columns;
+    computes_nothing_of_otlp(env, &schema)?;
+    super::fold::check_subcolumns(&schema)?;
     crate::insert::settle_routing(env, &mut schema);
     if !env.is_copying_definition {
         super::table_settings::check_granule_bytes(&schema)?;

@@ -170,6 +170,23 @@ pub(super) fn check_tuples(engine: Engine, columns: &[ColumnDef]) -> Result<()> 
     refuse(any, "a SimpleAggregateFunction of a tuple in a CoalescingMergeTree")
 }
 
+/// Refuses a column of which a key reads subcolumns alone, where ClickHouse sums it or takes its last value: a column that a key
+/// reads keeps its first one here.
+pub(super) fn check_subcolumns(t: &TableSchema) -> Result<()> {
+    let Some(fold) = &t.fold else { return Ok(()) };
+    let is_folded = |c: &&ColumnDef| match (t.engine.folding(), &c.ty) {
+        (_, Type::AggregateFunction(_) | Type::SimpleAggregateFunction(..)) => false,
+        (Some(Folding::Summing), ty) => ty.base().is_number() || ty.base().is_decimal() || ty.base().is_wide(),
+        (folding, _) => folding == Some(Folding::Coalescing),
+    };
+    let is_listed = |c: &&ColumnDef| fold.measures.is_empty() || fold.measures.contains(&c.name);
+    let is_whole = |c: &ColumnDef| is_of_key(c, &t.sort_key, &t.columns) || is_of_key(c, &t.partition_key, &t.columns);
+    let mut folded = t.declared_stored().filter(is_folded).filter(is_listed);
+    let Some(column) = folded.find(|c| super::readers::in_declared_key(t, c) && !is_whole(c)) else { return Ok(()) };
+    let (name, engine) = (&column.name, t.engine.name());
+    Err(Error::unsupported(format!("A subcolumn of {name} in a key of a {engine} (make it a column of its own)")))
+}
+
 /// Whether a column is a part of a key, or one of its expressions reads it.
 fn is_of_key(column: &ColumnDef, key: &[ColumnId], columns: &[ColumnDef]) -> bool {
     let hidden = columns.iter().filter(|c| c.hidden && key.contains(&c.id));

@@ -75,7 +75,7 @@ pub(crate) use mutate::wait;
 pub(crate) use older_rows::would_expire;
 pub use projection::{projection_keys, projection_text};
 pub(crate) use readers::{identifies_rows, in_key, inputs, inputs_beside, reads_column, without_alias_columns};
-pub use readers::{key_reads, reads};
+pub use readers::{key_reads, reads, reads_whole};
 pub use show::default_text;
 pub(crate) use subcolumns::subcolumns;
 pub(crate) use temporary::is_of_session;

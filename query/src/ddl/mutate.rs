@@ -9,7 +9,7 @@ use super::changes::Changes;
 use super::columns::refuse;
 use super::expire::expire;
 use super::older_rows::{is_computed, store_as_read, store_older};
-use super::readers::{identifies_rows, in_declared_key};
+use super::readers::{computed_of_each_other, identifies_rows, in_declared_key};
 use super::tenants::for_each_tenant;
 use super::ttl::{self, Occasion};
 use super::which::{of_values, partition_of, which};
@@ -35,7 +35,7 @@ use std::sync::Arc;
 const ATTEMPTS: usize = 10;
 
 /// A partition that a statement names.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Meant {
     /// What its rows have in the columns of the key, or in some of them.
     pub values: Partition,
@@ -119,7 +119,7 @@ pub(super) fn commands(
     let env = &Arc::new(env.in_database(&table.database));
     // What is wrong with a later one is told before the first has changed anything.
     let steps = commands.iter().map(|command| Step::of(env, &own, command)).collect::<Result<Vec<_>>>()?;
-    let steps: Vec<Step<'_>> = steps.into_iter().flatten().collect();
+    let steps = with_readers(&own, &steps.concat());
     steps
         .iter()
         .enumerate()
@@ -154,7 +154,22 @@ pub(super) fn commands(
     Ok(())
 }
 
+/// The steps, and behind those that clear columns one more for each whose default reads another of these: it goes by the new value.
+fn with_readers<'a>(table: &TableSchema, steps: &[Step<'a>]) -> Vec<Step<'a>> {
+    let cleared = |step: &Step<'_>| if let Action::Clear(ids) = &step.action { ids.clone() } else { Vec::new() };
+    let mut all = Vec::with_capacity(steps.len());
+    for run in steps.chunk_by(|a, b| cleared(a).is_empty() == cleared(b).is_empty()) {
+        all.extend_from_slice(run);
+        for id in computed_of_each_other(table, &run.iter().flat_map(cleared).collect::<Vec<_>>()) {
+            let own = run.iter().filter(|step| cleared(step).contains(&id));
+            all.extend(own.map(|step| Step { meant: step.meant.clone(), action: Action::Clear(vec![id]) }));
+        }
+    }
+    all
+}
+
 /// A command with the partition and the columns that it names.
+#[derive(Clone)]
 struct Step<'a> {
     meant: Meant,
     action: Action<'a>,

@@ -20,6 +20,11 @@ pub fn reads(text: &str, column: &str) -> bool {
     may_name(text, column) && expression_of(text).is_ok_and(|e| columns_read(&e).iter().any(|n| is_within(n, column)))
 }
 
+/// Whether it names the column itself, not only a subcolumn.
+pub fn reads_whole(text: &str, column: &str) -> bool {
+    may_name(text, column) && expression_of(text).is_ok_and(|e| columns_read(&e).iter().any(|n| n == column))
+}
+
 /// Other columns that are called as if they were parts of this one: `http.status` beside `http`. Not those for which it has a part of
 /// that name, which may be meant as well.
 pub(super) fn namesakes(columns: &[ColumnDef], column: &ColumnDef) -> Vec<Arc<str>> {
@@ -134,6 +139,20 @@ pub(crate) fn inputs_beside<'t>(
         read.push(column);
     }
     read
+}
+
+/// Those of some columns whose defaults read another of them, each behind those that it reads.
+pub(super) fn computed_of_each_other(t: &TableSchema, ids: &[ColumnId]) -> Vec<ColumnId> {
+    let mut found = Vec::new();
+    for column in t.columns.iter().filter(|c| ids.contains(&c.id)) {
+        let read = inputs(t, column.default.as_deref().into_iter().collect());
+        if read.iter().any(|c| ids.contains(&c.id)) {
+            // A column has more inputs than any that it reads.
+            found.push((read.len(), column.id));
+        }
+    }
+    found.sort_unstable();
+    found.into_iter().map(|(_, id)| id).collect()
 }
 
 /// An expression over a table's columns with what its ALIAS columns stand for in their places.

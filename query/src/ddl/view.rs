@@ -12,12 +12,12 @@ use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use crate::sql::display::{format_query, write_ident};
-use crate::sql::rewrite::{map_set_operators, qualify, qualify_but, way_to_first_table};
+use crate::sql::rewrite::{each_expression, map_set_operators, qualify, qualify_but, way_to_first_table};
 use crate::sql::{ParseOptions, ast, parse_statement};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result, TableId, Type};
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 /// 62 for clauses that the view cannot have, or not together.
@@ -213,6 +213,88 @@ fn reads_as_of_parts(select: &ast::Select) -> bool {
     from.is_some_and(|from| select.prewhere.is_some() || from.first.is_final || from.first.sample.is_some())
 }
 
+fn of_parts() -> Error {
+    Error::new(Code::NotSupportedInMaterializedView, "MATERIALIZED VIEW cannot have PREWHERE, SAMPLE or FINAL")
+}
+
+/// The SELECTs of a query and the set operators between them, also of those in parentheses.
+fn flatten<'q>(query: &'q ast::Query, selects: &mut Vec<&'q ast::Select>, operators: &mut Vec<ast::SetOperator>) {
+    match query {
+        ast::Query::Select(select) => selects.push(select),
+        ast::Query::Set(chain) => {
+            flatten(&chain.first, selects, operators);
+            for (operator, own) in &chain.rest {
+                operators.push(*operator);
+                flatten(own, selects, operators);
+            }
+        }
+    }
+}
+
+/// Whether the operator that is applied last is UNION DISTINCT, which makes the UNIONs before it alike.
+fn ends_distinct(query: &ast::Query) -> bool {
+    let ast::Query::Set(chain) = query else { return false };
+    chain.rest.last().map_or_else(|| ends_distinct(&chain.first), |(last, _)| *last == ast::SetOperator::UnionDistinct)
+}
+
+/// 397 for what is no plain UNION, and for clauses of parts in any of its queries, on the ways to the first tables of a
+/// materialized view.
+fn check_unions(query: &ast::Query) -> Result<()> {
+    use ast::SetOperator::{Union, UnionAll, UnionDistinct};
+    let mut open: Vec<(&ast::Query, Vec<(&str, &ast::Query)>)> = vec![(query, Vec::new())];
+    // Many ways may lead to one CTE.
+    let mut seen = HashSet::new();
+    while let Some((query, around)) = open.pop() {
+        if !seen.insert(std::ptr::from_ref(query)) {
+            continue;
+        }
+        let (mut selects, mut operators) = (Vec::new(), Vec::new());
+        flatten(query, &mut selects, &mut operators);
+        if !operators.iter().all(|op| matches!(op, Union | UnionAll) || *op == UnionDistinct && ends_distinct(query)) {
+            let text = "MATERIALIZED VIEW support query with multiple simple UNION [ALL] only";
+            return Err(Error::new(Code::NotSupportedInMaterializedView, text));
+        }
+        let first = selects.first().copied();
+        for select in selects {
+            if reads_as_of_parts(select) {
+                return Err(of_parts());
+            }
+            let mut ctes = around.clone();
+            for item in first.into_iter().flat_map(|first| &first.with).chain(&select.with) {
+                if let ast::WithItem::Cte { name, query, .. } = item {
+                    ctes.push((name.value.as_str(), query));
+                }
+            }
+            let next: Option<&ast::Query> = match select.from.as_ref().map(|from| &from.first.kind) {
+                Some(ast::TableExprKind::Subquery(inner)) => Some(inner),
+                Some(ast::TableExprKind::Table(table)) if table.database.is_none() => {
+                    let place = ctes.iter().rposition(|(name, _)| *name == table.name.value);
+                    // It sees those before it only.
+                    place.and_then(|place| ctes.split_off(place).first().map(|(_, inner)| *inner))
+                }
+                _ => None,
+            };
+            open.extend(next.map(|inner| (inner, ctes)));
+        }
+    }
+    Ok(())
+}
+
+/// Refuses ``dateDiff(`d`, …)``: the name is kept without its quotes, and would be read as the unit.
+fn no_name_as_unit(query: &mut ast::Query) -> Result<()> {
+    let is_unit = |e: &ast::Expr| match &e.kind {
+        ast::ExprKind::Identifier(parts) if e.alias.is_none() && !e.parenthesized => {
+            matches!(parts.as_slice(), [only] if crate::sql::unit_of(only.value.as_bytes()).is_some())
+        }
+        _ => false,
+    };
+    let mut found = false;
+    each_expression(query, &mut |e| {
+        found |= matches!(&e.kind, ast::ExprKind::Function(f) if f.name == "dateDiff" && f.args.first().is_some_and(is_unit));
+    });
+    refuse(found, "in a view dateDiff by an alias that is called as a unit (give it another name)")
+}
+
 /// What a view's query says: its text, the table that it follows, and the columns that it gives. The query is made to mean
 /// the same to every reader: tables get their databases, set operators their modes.
 /// One that has its columns `listed` may come before what it reads, as in a dump of definitions; then it gives none.
@@ -233,6 +315,7 @@ pub(super) fn view_of(
         refuse(stored != *query, "a materialized view over a temporary table")?;
     }
     super::function::inline_in_query(env, query)?;
+    no_name_as_unit(query)?;
     let mut settings = env.settings.clone();
     let modes: Vec<_> = query.settings().iter().filter(|change| change.is_set_mode()).cloned().collect();
     crate::engine::setting_clauses::apply_settings(&mut settings, &modes, &env.parameters)?;
@@ -255,8 +338,7 @@ pub(super) fn view_of(
             return Err(Error::new(Code::NotSupportedInMaterializedView, text));
         }
         if needs_parts {
-            let text = "MATERIALIZED VIEW cannot have PREWHERE, SAMPLE or FINAL";
-            return Err(Error::new(Code::NotSupportedInMaterializedView, text));
+            return Err(of_parts());
         }
         source =
             first.map(|(d, name)| TableRef { database: d.value.as_str().into(), name: name.value.as_str().into() });
@@ -269,6 +351,7 @@ pub(super) fn view_of(
     if materialized {
         // Told now: no WHERE comes later, and it would fail each INSERT into the table that is followed.
         bound.plan.check_keys()?;
+        check_unions(query)?;
     }
     // Told now: a view that needs this setting, and has it not in its own SETTINGS, would fail the INSERTs of other sessions.
     if materialized && env.settings.bool_or("allow_lossy_numeric_supertype", false)? {

@@ -376,7 +376,9 @@ impl Parser<'_> {
             return Ok(ModifyColumn { if_exists, column, position: self.position_clause()? });
         }
         if self.kw("ORDER BY") {
-            return Ok(ModifyOrderBy { expr: self.bare_expr()? });
+            let expr = self.bare_expr()?;
+            self.without_alias(&expr)?;
+            return Ok(ModifyOrderBy { expr });
         }
         if self.kw("SAMPLE BY") {
             return Ok(ModifySampleBy { expr: self.expr()? });
@@ -502,6 +504,25 @@ impl Parser<'_> {
         if self.kw("ALL") {
             return Ok(Partition::All);
         }
-        Ok(Partition::Expr(self.bare_expr()?))
+        let e = self.bare_expr()?;
+        if !self.options.stored && !names_partition(&e) {
+            return self.expected("literal, tuple(…), or CAST of one");
+        }
+        Ok(Partition::Expr(e))
+    }
+}
+
+/// Whether ClickHouse takes an expression behind PARTITION: anything else must stand in a tuple.
+fn names_partition(e: &Expr) -> bool {
+    let is_plain = |e: &Expr| match &e.kind {
+        ExprKind::Function(f) => f.name == "tuple",
+        kind => matches!(kind, ExprKind::Literal(_)),
+    };
+    match &e.kind {
+        ExprKind::Parameter(_) => !e.parenthesized,
+        ExprKind::Function(f) if f.name == "CAST" || f.name == "_CAST" => {
+            matches!(f.args.as_slice(), [value, _] if is_plain(value))
+        }
+        _ => is_plain(e),
     }
 }

@@ -11,6 +11,7 @@ impl Parser<'_> {
         let called = self.at_words("tuple") && self.directions_follow(1);
         if !called && !self.directions_follow(0) {
             let (key, descends) = self.directed()?;
+            self.without_alias(&key)?;
             // `(a, b) DESC`: a tuple descends where each of its parts does.
             let parts = match &key.kind {
                 ExprKind::Function(f) if f.name == "tuple" => f.args.len(),
@@ -26,6 +27,7 @@ impl Parser<'_> {
         self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
         let directed = self.comma_list(|p| p.directed())?;
         self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
+        directed.iter().try_for_each(|(part, _)| self.without_alias(part))?;
         let places = directed.iter().enumerate().filter(|(_, (_, descends))| *descends);
         let descending = Descending { places: places.map(|(place, _)| place).collect(), whole: false };
         let parts = directed.into_iter().map(|(part, _)| part).collect();
@@ -36,6 +38,14 @@ impl Parser<'_> {
             f.form = CallForm::default();
         }
         Ok((key, descending))
+    }
+
+    /// Refuses an alias of a whole key, or of a part of one with directions: ClickHouse cannot read what it prints of these.
+    pub(super) fn without_alias(&mut self, key: &Expr) -> Parsed<()> {
+        if key.alias.is_some() && !self.options.stored {
+            return Err(self.message("A sorting key cannot have an alias"));
+        }
+        Ok(())
     }
 
     /// What CREATE INDEX indexes: directions are read and forgotten.

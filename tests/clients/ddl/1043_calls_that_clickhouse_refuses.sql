@@ -1,0 +1,28 @@
+-- Calls that have an answer in stored texts alone.
+SELECT reinterpretAsUInt32(toIPv4('1.2.3.4'));
+SELECT reinterpretAsInt64(toDate32(1));
+SELECT reinterpretAsFloat32(toIPv4(1));
+SELECT reinterpretAsUInt128(toIPv4(1));
+SELECT reinterpretAsDate(toIPv4(1));
+SELECT reinterpretAsUUID(toDate32(1));
+SELECT reinterpretAsUInt32(toNullable(toDate32(1)));
+SELECT reinterpret(toDate32(1), 'UInt32');
+SELECT reinterpret(toDate32(1), 'Decimal32(1)');
+SELECT hex(reinterpretAsString(toDate32(1))), hex(reinterpretAsFixedString(toIPv4(1))), hex(reinterpret(toIPv4(1), 'String')), hex(reinterpret(toIPv4(1), 'FixedString(4)'));
+SELECT reinterpretAsUInt32(toDate(1));
+SELECT () = ();
+SELECT () != ();
+SELECT () < ();
+SELECT () >= ();
+SELECT () = '()';
+SELECT materialize(()) = ();
+SELECT (1, ()) = (1, ());
+SELECT () IS DISTINCT FROM ();
+SELECT () IS NOT DISTINCT FROM ();
+SELECT [()] = [()], () IN (()), () = NULL;
+SELECT quantileExactInclusive(0.5)(toDecimal32(number, 1)) FROM numbers(3);
+SELECT quantileExactExclusive(toDecimal64(number, 1)) FROM numbers(3);
+SELECT quantilesExactInclusive(0.5)(toDecimal64(number, 1)) FROM numbers(3);
+SELECT quantileExactInclusiveIf(0.5)(toNullable(toDecimal128(number, 1)), 1) FROM numbers(3);
+SELECT quantileExactInclusiveArray(0.5)([toDecimal32(number, 1)]) FROM numbers(3);
+SELECT quantileExactInclusive(0.5)(number), quantileExact(0.5)(toDecimal32(number, 1)) FROM numbers(3);
