@@ -333,7 +333,8 @@ pub fn add(call: &Call<'_>, base: usize, amounts: &Vals<i64>, unit: Option<Inter
             };
             let unsigned = matches!(call.result.base(), Type::Date | Type::DateTime(_));
             if months && unsigned && days < 0 {
-                0
+                // West of Greenwich the first times are on the last day of 1969.
+                if days == -1 && !to_days { i128::from(offsets.utc(time - 86_400).max(0)) } else { 0 }
             } else if to_days {
                 i128::from(days)
             } else {

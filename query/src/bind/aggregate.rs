@@ -273,6 +273,9 @@ fn known(f: &ast::FunctionCall) -> Result<String> {
             None => Error::new(Code::UnknownFunction, format!("Function with name `{}` does not exist{near}", f.name)),
         });
     }
+    if f.nulls == Some(ast::NullsAction::Ignore) {
+        return Ok(crate::agg::combinator::ignoring_nulls(&name).unwrap_or(name));
+    }
     if f.nulls == Some(ast::NullsAction::Respect) {
         return crate::agg::combinator::respecting_nulls(&name)
             .ok_or_else(|| Error::unsupported(format!("RESPECT NULLS of aggregate function {}", f.name)));

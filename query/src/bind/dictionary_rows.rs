@@ -154,7 +154,14 @@ impl Binder<'_> {
         let context = &self.env.context;
         // `limit`, `offset` and `additional_result_filter` among its own SETTINGS are about these rows.
         self.settings.replace(Rc::new(self.env.settings.clone()));
-        let mut bound = self.result_filtered(self.query(&super::query_of(schema)?, &Rc::default())?)?;
+        let query = super::query_of(schema)?;
+        let bound = self.query(&query, &Rc::default())?;
+        // So is the filter among those of its query, which have ended with that.
+        if matches!(query, ast::Query::Select(_)) {
+            self.settings.replace(self.settings_of(&query, false)?.0);
+        }
+        let mut bound = self.result_filtered(bound)?;
+        self.settings.replace(Rc::new(self.env.settings.clone()));
         // By their names where the query has all of these, else by their places.
         let named = schema.columns.iter().map(|c| bound.columns.iter().find(|given| *given.name == *c.name).cloned());
         if let Some(named) = named.collect() {

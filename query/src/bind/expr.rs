@@ -186,7 +186,9 @@ impl<'a> Binder<'a> {
                 return Err(Error::new(Code::IllegalTypeOfArgument, text));
             };
             if function.family == crate::func::Family::Array || function.name == "mapApply" {
-                for a in &mut rest {
+                // An accumulator keeps its type.
+                let arrays = rest.len().saturating_sub(usize::from(function.name == "arrayFold"));
+                for a in rest.iter_mut().take(arrays) {
                     let plain = a.ty.without_inner_dictionaries();
                     if plain != a.ty {
                         *a = super::coerce(a.clone(), &plain, &self.env.context)?;

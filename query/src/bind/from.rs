@@ -269,7 +269,7 @@ impl<'a> Binder<'a> {
 
 impl Binder<'_> {
     /// A statement's result with the condition that the setting `additional_result_filter` is.
-    pub(super) fn result_filtered(&self, bound: Bound) -> Result<Bound> {
+    pub(crate) fn result_filtered(&self, bound: Bound) -> Result<Bound> {
         let settings = self.settings();
         let Some(text) = settings.get("additional_result_filter").filter(|v| !v.is_empty()) else { return Ok(bound) };
         if bound.totals.is_some() {

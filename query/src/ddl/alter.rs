@@ -31,7 +31,8 @@ pub(super) const ATTEMPTS: usize = 10;
 pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     let database = a.name.database.as_ref().map(|d| d.value.as_str());
     let name = &a.name.name.value;
-    if a.temporary || (database.is_none() && env.session.temporary(name).is_some()) {
+    // Beside a database TEMPORARY says nothing, as in ClickHouse.
+    if database.is_none() && (a.temporary || env.session.temporary(name).is_some()) {
         return super::temporary::alter(env, name, &a.commands);
     }
     // The statement may have been let in for a temporary table that has gone since.
@@ -41,16 +42,8 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
         only_definition(env, &table, &a.commands)?;
     }
     partition::follow_each_other(&a.commands)?;
-    super::alter_column::spare_one(&table, &a.commands)?;
-    // Also where it is done by rows, which would reach those behind a view.
-    let mut clears = a.commands.iter().filter(|c| matches!(c, AlterCommand::ClearColumn { .. }));
-    clears.try_for_each(|c| super::alter_engine::supported(table.engine, c))?;
-    let detaches = a.commands.iter().any(|c| matches!(c, AlterCommand::DetachPartition { .. }));
-    let clears_rows = |command: &AlterCommand| {
-        let AlterCommand::ClearColumn { column, .. } = command else { return false };
-        detaches || is_cleared_by_rows(env, &table, &column.value)
-    };
-    let all: Vec<(bool, &AlterCommand)> = a.commands.iter().map(|c| (of_rows(c) || clears_rows(c), c)).collect();
+    super::clear::check(&table, &a.commands)?;
+    let all = super::clear::by_kind(env, &table, &a.commands)?;
     if all.iter().skip(1).any(|(of_rows, _)| !of_rows) {
         super::tenants::may(env, "alter", &table)?;
     }
@@ -181,15 +174,6 @@ fn changed_columns<'t>(table: &'t TableSchema, next: &TableSchema) -> Vec<&'t Co
         |c: &ColumnDef, now: &ColumnDef| now.former == Some(c.id) && now.name == c.name && c.ty.is_stored_as(&now.ty);
     let is_kept = |c: &ColumnDef| next.columns.iter().any(|now| follows(c, now));
     table.declared_stored().filter(|c| differs(c) && !is_kept(c)).collect()
-}
-
-/// Whether a new column in the place of the old will not do for CLEAR: it would clear the partitions that are detached, too, and
-/// leave what is made of the column as it is.
-fn is_cleared_by_rows(env: &QueryEnv, t: &Arc<TableSchema>, column: &str) -> bool {
-    let owner = super::holder(env, t).map_or(t.id, |owner| owner.id);
-    let is_read = |c: &ColumnDef| c.is_stored() && super::readers::is_materialized_from(t, c);
-    t.engine != Engine::Memory && t.column_named(column).is_some_and(is_read) && !ttl::reads(&t.ttl_text, column)
-        || env.shared.snapshots.detached_parts().iter().any(|p| p.table == owner)
 }
 
 /// Whether the time by which parts are dropped has got another type: they have none of it until their rows store it.

@@ -81,27 +81,6 @@ pub(super) fn none_left() -> Error {
     Error::new(Code::BadArguments, "Cannot DROP or CLEAR all columns")
 }
 
-/// Refuses a statement that clears all columns which it does not drop: ClickHouse counts those as gone too, as far as no mutation or
-/// command of partitions stands between.
-pub(super) fn spare_one(t: &TableSchema, commands: &[AlterCommand]) -> Result<()> {
-    use AlterCommand::{AddColumn, ClearColumn, DropColumn};
-    let clears = |command: &AlterCommand| matches!(command, ClearColumn { .. });
-    for together in commands.split(|command| super::alter::of_rows(command) && !clears(command)) {
-        let mut gone = Vec::new();
-        for command in together {
-            match command {
-                AddColumn { .. } => return Ok(()),
-                ClearColumn { column, .. } | DropColumn { column, .. } => gone.extend(meant(t, &column.value)),
-                _ => {}
-            }
-        }
-        if together.iter().any(clears) && t.columns.iter().enumerate().all(|(i, c)| c.hidden || gone.contains(&i)) {
-            return Err(none_left());
-        }
-    }
-    Ok(())
-}
-
 impl<'a> Columns<'a> {
     pub fn new(env: &'a Arc<QueryEnv>, table: &'a TableSchema) -> Columns<'a> {
         Columns {
@@ -382,7 +361,11 @@ impl<'a> Columns<'a> {
             next.blank = adds_blank(t);
             self.replace(t, i, next)?;
         } else if old.is_stored() && !next.is_stored() {
+            // ClickHouse would convert values that it has no more, and keeps the column as it is (16).
+            let converts = |c: &ColumnDef| c.is_stored() && !c.ty.is_stored_as(&next.ty);
+            let is_converted = t.engine.is_merge_tree() && self.table.column_named(name).is_some_and(converts);
             unstore(t, i, &old, next)?;
+            refuse(is_converted, "MODIFY of a stored column to an ALIAS of another type")?;
         } else if next.is_stored() && next.ty != old.ty {
             self.retype(t, i, old, next)?;
         } else {
@@ -556,7 +539,7 @@ fn named(t: &TableSchema, name: &str) -> Option<usize> {
 }
 
 /// The place of the column of that name, or else those of a Nested that is called so.
-fn meant(t: &TableSchema, name: &str) -> Vec<usize> {
+pub(super) fn meant(t: &TableSchema, name: &str) -> Vec<usize> {
     let parts = t.columns.iter().enumerate().filter(|(_, c)| !c.hidden && is_within(&c.name, name));
     named(t, name).map_or_else(|| parts.map(|(i, _)| i).collect(), |own| vec![own])
 }

@@ -114,6 +114,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     }
     let query = source(env, &made, &database)?;
     check_lifetime(&made)?;
+    check_open_ends(&made)?;
     let is_end = |c: &ColumnDef| made.range.iter().any(|(least, most)| *c.name == least.value || *c.name == most.value);
     columns.iter().filter(|c| !is_end(c)).try_for_each(|c| check_type(&c.ty))?;
     for c in columns.iter().filter(|c| !first.iter().any(|key| *key.value == *c.name)) {
@@ -187,6 +188,20 @@ fn check_lifetime(d: &ast::CreateDictionary) -> Result<()> {
         _ => return Ok(()),
     };
     Err(Error::new(Code::BadArguments, text))
+}
+
+/// Refuses a layout by which NULL as the end of a range is no open end: in ClickHouse no key finds such a row.
+fn check_open_ends(d: &ast::CreateDictionary) -> Result<()> {
+    let is_off = |(name, e): &(String, ast::Expr)| {
+        name.eq_ignore_ascii_case("convert_null_range_bound_to_open")
+            && !matches!(format_expr(e).as_str(), "1" | "'1'" | "'true'")
+    };
+    let may_be_null = |a: &ast::DictionaryAttribute| {
+        d.range.iter().any(|(least, most)| a.name == *least || a.name == *most)
+            && Type::parse(&a.data_type.text).is_ok_and(|ty| ty.is_nullable())
+    };
+    let matters = d.layout.iter().flat_map(|l| &l.args).any(is_off) && d.attributes.iter().any(may_be_null);
+    super::columns::refuse(matters, "convert_null_range_bound_to_open 0 (leave such rows out in the source)")
 }
 
 /// Loads dictionaries anew. Those that fail keep the rows which they had; the first error is told.

@@ -7,6 +7,7 @@ mod at_stake;
 mod background;
 mod changes;
 mod check;
+mod clear;
 mod codecs;
 mod columns;
 pub mod create;

@@ -364,6 +364,7 @@ pub fn exists(env: &Arc<QueryEnv>, kind: ObjectKind, temporary: bool, name: &ast
     let table = &name.name.value;
     let view = |t: &Arc<TableSchema>| matches!(t.engine, Engine::View | Engine::MaterializedView);
     let found = match kind {
+        ObjectKind::View if temporary => env.session.temporary(table).is_some_and(|rows| view(&rows.schema)),
         _ if temporary => env.session.temporary(table).is_some(),
         // The tables of the standard are views.
         ObjectKind::View | ObjectKind::Table if is_standard_table(&db, table) => true,

@@ -30,7 +30,7 @@ pub(crate) fn is_of_session(env: &QueryEnv, kind: &StatementKind) -> Result<bool
     Ok(match kind {
         StatementKind::CreateTable(c) => c.temporary && env.settings.u64_or("readonly", 0)? != 1,
         StatementKind::CreateView(v) => v.temporary,
-        StatementKind::Alter(a) => a.temporary || is_own(&a.name),
+        StatementKind::Alter(a) => a.temporary && a.name.database.is_none() || is_own(&a.name),
         // Of `t, t` the second is the stored table that the first has hidden.
         StatementKind::Drop(d) if matches!(d.kind, ObjectKind::Table | ObjectKind::View) => {
             matches!(d.names.as_slice(), [name] if d.temporary || is_own(name))
@@ -89,7 +89,7 @@ fn put(
 pub(super) fn alter(env: &Arc<QueryEnv>, name: &str, commands: &[AlterCommand]) -> Result<Outcome> {
     let before = existing(env, name)?;
     refuse(before.schema.engine == Engine::View, "ALTER of a temporary view")?;
-    super::alter_column::spare_one(&before.schema, commands)?;
+    super::clear::spare_one(&before.schema, commands)?;
     let held = env.shared.budget.reserve(before.columns.iter().map(|(_, a)| value_bytes(a)).sum())?;
     let done = commands.chunk_by(|a, b| !of_rows(a) && !of_rows(b)).try_for_each(|some| {
         let table = &existing(env, name)?.schema;

@@ -12,7 +12,7 @@ use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use crate::sql::display::{format_query, write_ident};
-use crate::sql::rewrite::{each_expression, map_set_operators, qualify, qualify_but, way_to_first_table};
+use crate::sql::rewrite::{each_cte, each_expression, map_set_operators, qualify, qualify_but, way_to_first_table};
 use crate::sql::{ParseOptions, ast, parse_statement};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema, ViewDef};
@@ -295,6 +295,17 @@ fn no_name_as_unit(query: &mut ast::Query) -> Result<()> {
     refuse(found, "in a view dateDiff by an alias that is called as a unit (give it another name)")
 }
 
+/// Refuses `WITH c(a, b) AS …` where that gives other names: in a view without parameters ClickHouse forgets them.
+fn no_names_of_ctes(query: &mut ast::Query) -> Result<()> {
+    let name_of = |e: &ast::Expr| e.alias.as_ref().map_or_else(|| crate::sql::column_name(e), |a| a.value.clone());
+    let mut found = false;
+    each_cte(query, &mut |names, own| {
+        let given = crate::sql::walk::first_select(own).projection.iter().map(name_of);
+        found |= !names.is_empty() && !given.eq(names.iter().map(|name| name.value.clone()));
+    });
+    refuse(found, "in a view a list of other names for the columns of a CTE (give them aliases)")
+}
+
 /// What a view's query says: its text, the table that it follows, and the columns that it gives. The query is made to mean
 /// the same to every reader: tables get their databases, set operators their modes.
 /// One that has its columns `listed` may come before what it reads, as in a dump of definitions; then it gives none.
@@ -325,6 +336,7 @@ pub(super) fn view_of(
         // Its columns depend on the values.
         return Ok((own, Vec::new()));
     }
+    no_names_of_ctes(query)?;
     let mut source = None;
     if materialized {
         let (mut needs_parts, mut has_from) = (false, false);

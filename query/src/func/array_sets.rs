@@ -1,6 +1,7 @@
 //! Arrays against arrays, positions counted among equal elements, rotation.
 
 use super::array::{BASE, bounds, choose, flat, item, list_of, lists, same_lengths};
+use super::coerce::coerce;
 use super::num::*;
 use super::seen::{Items, Seen};
 use super::{Arg, Call, Function, PlainResult};
@@ -235,6 +236,8 @@ pub const FUNCTIONS: &[Function] = &[
             )),
             _ => Err(illegal(&Type::Nothing, "arrayFold")),
         },
+        low_cardinality: super::LowCardinality::Own,
+        plain_result: PlainResult::No,
         eval: fold,
         ..BASE
     },
@@ -476,7 +479,9 @@ fn fold(call: &Call<'_>) -> Result<ArrayRef> {
     if others.iter().any(|o| !o.offsets().lengths().eq(first.offsets().lengths())) {
         return Err(Error::new(Code::SizesOfArraysDoNotMatch, "Arrays passed to arrayFold must have equal size"));
     }
-    let mut accumulator = call.array(last)?;
+    // Between the steps it has no dictionaries: they would grow with each.
+    let plain = call.result.without_inner_dictionaries();
+    let mut accumulator = coerce(&call.array(last)?, call.result, &plain)?;
     let longest = first.offsets().lengths().max().unwrap_or(0);
     for step in 0..longest {
         call.context.check()?;
@@ -486,12 +491,12 @@ fn fold(call: &Call<'_>) -> Result<ArrayRef> {
         rows.iter().for_each(|r| lengths[*r] = 1);
         let own = UInt32Array::from(rows.iter().map(|r| *r as u32).collect::<Vec<u32>>());
         let take = |a: &ArrayRef, at: &UInt32Array| metered::take(a, at).map_err(internal);
-        let mut arguments = vec![take(&accumulator, &own)?];
+        let mut arguments = vec![coerce(&take(&accumulator, &own)?, &plain, call.result)?];
         for list in &arrays {
             let at = UInt32Array::from(rows.iter().map(|r| bounds(list, *r).0 + step as u32).collect::<Vec<u32>>());
             arguments.push(take(list.values(), &at)?);
         }
-        let next = lambda.eval(&lengths, &arguments)?;
+        let next = coerce(&lambda.eval(&lengths, &arguments)?, call.result, &plain)?;
         let mut changed = 0;
         let picks: Vec<(usize, usize)> = (0..call.rows)
             .map(|r| {
@@ -504,5 +509,5 @@ fn fold(call: &Call<'_>) -> Result<ArrayRef> {
             .collect();
         accumulator = metered::interleave(&[accumulator.as_ref(), next.as_ref()], &picks).map_err(internal)?;
     }
-    Ok(accumulator)
+    coerce(&accumulator, &plain, call.result)
 }

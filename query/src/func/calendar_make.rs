@@ -82,7 +82,8 @@ pub(super) enum Made {
 
 /// The time of year, month, day, hour, minute and second; days and what is below them may go beyond their unit.
 pub(super) fn made([y, mo, d, h, mi, s]: [f64; 6], last: i64, offsets: &mut Offsets) -> Made {
-    let first = if last > LAST_YEARS.0 { 1900.0 } else { 1970.0 };
+    // A DateTime may begin in 1969: west of Greenwich, or by hours beyond its day.
+    let first = if last > LAST_YEARS.0 { 1900.0 } else { 1969.0 };
     match day_of(y, mo, d).filter(|_| y >= first && [h, mi, s].iter().all(|n| (0.0..=99.0).contains(n))) {
         None => Made::Nothing,
         Some(_) if y as i64 > last || y > LAST_YEARS.1 as f64 => Made::Beyond,

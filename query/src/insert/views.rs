@@ -500,8 +500,11 @@ fn section_of(
     env.context.clone_from(&of_insert.context);
     env.change_settings(query.settings())?;
     let env = Arc::new(env);
-    let (mut bound, place) =
-        with_binder(&env, |b| Ok((b.query_of_view(view, || b.query(&query, &Rc::default()))?, b.fresh())))?;
+    let (mut bound, place) = with_binder(&env, |b| {
+        // To ClickHouse these rows are a result: `additional_result_filter` holds, the query's own or else the INSERT's.
+        let rows = || b.result_filtered(b.query(&query, &Rc::default())?);
+        Ok((b.query_of_view(view, rows)?, b.fresh()))
+    })?;
     super::block_order::keep(&env, &mut bound.plan, place)?;
     let (mut block, _held) = run::whole(&env, bound)?;
     let found = block.rows;

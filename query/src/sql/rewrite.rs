@@ -129,6 +129,11 @@ pub fn each_table(query: &mut Query, then: &mut dyn FnMut(&TableExprKind)) {
     Walk { on_table: Some(then), ..Walk::new(&mut |_| {}) }.query(query);
 }
 
+/// Calls `then` on each CTE of a query and of its subqueries, with its list of names.
+pub fn each_cte(query: &mut Query, then: &mut dyn FnMut(&[Ident], &Query)) {
+    Walk { on_cte: Some(then), ..Walk::new(&mut |_| {}) }.query(query);
+}
+
 /// Puts others in the place of the set operators of a query and of its subqueries.
 pub fn map_set_operators(query: &mut Query, operator: &dyn Fn(SetOperator) -> SetOperator) {
     Walk { operator, ..Walk::new(&mut |_| {}) }.query(query);
@@ -162,6 +167,7 @@ struct Walk<'a> {
     is_table: &'a dyn Fn(&str) -> bool,
     then: &'a mut dyn FnMut(&mut Expr),
     on_table: Option<&'a mut dyn FnMut(&TableExprKind)>,
+    on_cte: Option<&'a mut dyn FnMut(&[Ident], &Query)>,
     operator: &'a dyn Fn(SetOperator) -> SetOperator,
     /// Names that mean queries where we are, and those that mean expressions.
     ctes: Vec<String>,
@@ -171,7 +177,16 @@ struct Walk<'a> {
 impl<'a> Walk<'a> {
     fn new(then: &'a mut dyn FnMut(&mut Expr)) -> Walk<'a> {
         let (ctes, aliases) = (Vec::new(), Vec::new());
-        Walk { database: None, is_table: &|_| false, then, on_table: None, operator: &|op| op, ctes, aliases }
+        Walk {
+            database: None,
+            is_table: &|_| false,
+            then,
+            on_table: None,
+            on_cte: None,
+            operator: &|op| op,
+            ctes,
+            aliases,
+        }
     }
 
     fn query(&mut self, q: &mut Query) {
@@ -221,7 +236,10 @@ impl<'a> Walk<'a> {
             }
         }
         for item in &mut s.with {
-            if let WithItem::Cte { name, query, .. } = item {
+            if let WithItem::Cte { name, columns, query, .. } = item {
+                if let Some(then) = &mut self.on_cte {
+                    then(columns.as_slice(), &*query);
+                }
                 self.query(query);
                 self.ctes.push(name.value.clone());
             }

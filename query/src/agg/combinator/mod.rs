@@ -472,6 +472,12 @@ pub fn null_for_empty(name: String, is_stored: bool) -> Result<String> {
     }
 }
 
+/// The name of the aggregate that skips NULLs where this one sees them, with the same combinators; None for any other.
+pub fn ignoring_nulls(name: &str) -> Option<String> {
+    let own = |base: &'static Aggregate| super::registry::find(base.name.strip_suffix("_respect_nulls")?);
+    Some(Combined::find(name)?.rebased(&own)?.name())
+}
+
 /// The name of the aggregate that sees NULLs where this one skips them, with the same combinators.
 pub fn respecting_nulls(name: &str) -> Option<String> {
     let own = |base: &'static Aggregate| match base.name {
