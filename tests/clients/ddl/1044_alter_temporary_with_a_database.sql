@@ -1,3 +1,4 @@
+-- Beside a database TEMPORARY says nothing.
 CREATE TABLE t (k UInt8) ENGINE = Memory;
 INSERT INTO t VALUES (1), (2);
 CREATE TEMPORARY TABLE t (k UInt8);

@@ -1,3 +1,4 @@
+-- The rows of a materialized view are a result to additional_result_filter.
 CREATE TABLE t (k UInt8) ENGINE = Null;
 CREATE MATERIALIZED VIEW own ENGINE = Memory AS SELECT k FROM t SETTINGS additional_result_filter = 'k = 1';
 CREATE MATERIALIZED VIEW plain ENGINE = Memory AS SELECT k FROM t;

@@ -1,4 +1,7 @@
+-- In a view ClickHouse forgets the list of names of a CTE.
+-- ours: other names for the columns of a CTE
 CREATE VIEW swapped AS WITH c(v, k) AS (SELECT 1 AS k, 5 AS v) SELECT k, v FROM c;
-SELECT * FROM swapped;
+-- ours: other names for the columns of a CTE
 CREATE VIEW renamed AS WITH c(a, b) AS (SELECT 1 AS k, 5 AS v) SELECT * FROM c;
-SELECT * FROM renamed;
+CREATE VIEW same AS WITH c(k, v) AS (SELECT 1 AS k, 5 AS v) SELECT * FROM c;
+SELECT * FROM same;

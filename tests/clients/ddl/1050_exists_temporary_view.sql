@@ -1,3 +1,4 @@
+-- A temporary table is no temporary view.
 CREATE TEMPORARY TABLE t (k UInt8);
 EXISTS TEMPORARY VIEW t;
 CREATE TEMPORARY VIEW v AS SELECT 1;

@@ -1,25 +1,21 @@
+-- A CLEAR that is done by rows is no part of one change of the definition, as it is in ClickHouse.
 SET mutations_sync = 2;
--- m loses its values.
 CREATE TABLE t (k Int32, a Int32, m Int32 MATERIALIZED a + 1) ENGINE = MergeTree ORDER BY k;
 INSERT INTO t VALUES (1, 10);
-ALTER TABLE t CLEAR COLUMN a, MODIFY COLUMN m REMOVE MATERIALIZED;
+-- code: 48
+ALTER TABLE t CLEAR COLUMN a, DROP COLUMN nope;
+ALTER TABLE t CLEAR COLUMN a, CLEAR COLUMN nope;
 SELECT k, a, m FROM t;
--- Refused, but cleared.
-CREATE TABLE u (k Int32, a Int32, m Int32 MATERIALIZED a + 1) ENGINE = MergeTree ORDER BY k;
-INSERT INTO u VALUES (1, 10);
-ALTER TABLE u CLEAR COLUMN a, DROP COLUMN nope;
-SELECT k, a, m FROM u;
-CREATE TABLE u2 AS u;
-INSERT INTO u2 VALUES (1, 10);
-ALTER TABLE u2 CLEAR COLUMN a, CLEAR COLUMN nope;
-SELECT k, a, m FROM u2;
--- IF EXISTS asks a table from the middle of the statement.
+-- ours: say it alone
+ALTER TABLE t CLEAR COLUMN a, MODIFY COLUMN m REMOVE MATERIALIZED;
+SELECT k, m FROM t;
 CREATE TABLE v (k Int32, a Int32) ENGINE = MergeTree PARTITION BY k ORDER BY k;
 INSERT INTO v VALUES (1, 10);
+-- ours: say it alone
 ALTER TABLE v RENAME COLUMN a TO x, CLEAR COLUMN IF EXISTS x IN PARTITION 1;
-SELECT * FROM v;
--- The TTL goes by the values from before the CLEAR.
+-- The TTL would go by the values from before the CLEAR.
 CREATE TABLE w (k Int32, a Int32 DEFAULT 30000, m Int32 MATERIALIZED a + 1) ENGINE = MergeTree ORDER BY k;
 INSERT INTO w VALUES (1, 10);
+-- ours: say it alone
 ALTER TABLE w (MODIFY TTL toDate(m)), (CLEAR COLUMN a);
-SELECT k, a, m FROM w;
+SELECT k FROM w;

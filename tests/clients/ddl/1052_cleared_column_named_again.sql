@@ -1,3 +1,4 @@
+-- A column that an ALTER clears is gone for its later commands.
 SET mutations_sync = 2;
 CREATE TABLE t (k Int32, a Int32, b Int32, c Int32, d Int32, e Int32) ENGINE = MergeTree ORDER BY k;
 INSERT INTO t VALUES (1, 10, 20, 30, 40, 50);
