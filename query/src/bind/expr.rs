@@ -203,6 +203,9 @@ impl<'a> Binder<'a> {
             };
             let mut args = vec![lambda];
             args.extend(rest);
+            if !f.form.is_stored() {
+                super::refused_calls::check(&f.name, function.name, &args, &self.env.context)?;
+            }
             return super::call(function, args, &self.env.context);
         }
         if ["neighbor", "runningAccumulate", "runningDifference", "runningDifferenceStartingWithFirstValue"]

@@ -34,6 +34,18 @@ pub(super) fn check(written: &str, function: &str, args: &[Expr], context: &Eval
         ("equals" | "notEquals" | "less" | "greater" | "lessOrEquals" | "greaterOrEquals", [a, b]) => {
             are_compared(a, b)
         }
+        // Of other differences than in LowCardinality the function tells itself.
+        ("arrayFold", [lambda, _, .., initial])
+            if lambda.ty.without_inner_dictionaries() == initial.ty.without_inner_dictionaries() =>
+        {
+            crate::func::array_sets::fits_accumulator(&lambda.ty, &initial.ty)
+        }
+        // ClickHouse tells the sizes of its own structures.
+        ("byteSize", _)
+            if args.iter().any(|arg| arg.ty.is_or_holds(|own| matches!(own, Type::AggregateFunction(_)))) =>
+        {
+            Err(Error::unsupported("byteSize of states of aggregate functions"))
+        }
         ("hex" | "bin", [arg]) => has_digits(function, arg.ty.base()),
         ("transform", [x, sought, ..]) => {
             can_be_found(sought, x.ty.base(), context)?;

@@ -61,6 +61,10 @@ fn check_names(t: &TableSchema, commands: &[AlterCommand]) -> Result<()> {
                 }
                 cleared.extend(t.column_named(&column.value).map(|c| &*c.name));
             }
+            AlterCommand::AddColumn { column, .. } => {
+                cleared.retain(|name| **name != column.name.value);
+                keeps_names = false;
+            }
             _ if of_rows(command) => cleared.clear(),
             _ => keeps_names = false,
         }
@@ -90,16 +94,21 @@ pub(super) fn by_kind<'c>(
 ) -> Result<Vec<(bool, &'c AlterCommand)>> {
     let detaches = commands.iter().any(|c| matches!(c, AlterCommand::DetachPartition { .. }));
     let clears_rows = |command: &AlterCommand| {
-        let AlterCommand::ClearColumn { column, partition, .. } = command else { return false };
-        partition.is_some() || detaches || is_cleared_by_rows(env, table, &column.value)
+        let AlterCommand::ClearColumn { column, .. } = command else { return false };
+        detaches || is_cleared_by_rows(env, table, &column.value)
     };
     let all: Vec<(bool, &AlterCommand)> = commands.iter().map(|c| (of_rows(c) || clears_rows(c), c)).collect();
     for together in all.split(|&(by_rows, c)| by_rows && !clears(c)) {
         let by_rows = together.iter().any(|&(by_rows, _)| by_rows);
         let what = "CLEAR COLUMN that writes rows anew, beside changes of the definition (say it alone),";
-        refuse(by_rows && !together.iter().all(|&(_, c)| clears(c)), what)?;
+        refuse(by_rows && !together.iter().all(|&(_, c)| clears(c) || is_of_no_column(c)), what)?;
     }
     Ok(all)
+}
+
+fn is_of_no_column(command: &AlterCommand) -> bool {
+    use AlterCommand::{ClearIndex, ClearProjection, ModifyComment};
+    matches!(command, ClearIndex { .. } | ClearProjection { .. } | ModifyComment { .. })
 }
 
 /// Whether a new column in the place of the old will not do for CLEAR: it would clear the partitions that are detached, too, and

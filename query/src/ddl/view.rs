@@ -213,10 +213,6 @@ fn reads_as_of_parts(select: &ast::Select) -> bool {
     from.is_some_and(|from| select.prewhere.is_some() || from.first.is_final || from.first.sample.is_some())
 }
 
-fn of_parts() -> Error {
-    Error::new(Code::NotSupportedInMaterializedView, "MATERIALIZED VIEW cannot have PREWHERE, SAMPLE or FINAL")
-}
-
 /// The SELECTs of a query and the set operators between them, also of those in parentheses.
 fn flatten<'q>(query: &'q ast::Query, selects: &mut Vec<&'q ast::Select>, operators: &mut Vec<ast::SetOperator>) {
     match query {
@@ -257,7 +253,8 @@ fn check_unions(query: &ast::Query) -> Result<()> {
         let first = selects.first().copied();
         for select in selects {
             if reads_as_of_parts(select) {
-                return Err(of_parts());
+                let text = "MATERIALIZED VIEW cannot have PREWHERE, SAMPLE or FINAL";
+                return Err(Error::new(Code::NotSupportedInMaterializedView, text));
             }
             let mut ctes = around.clone();
             for item in first.into_iter().flat_map(|first| &first.with).chain(&select.with) {
@@ -295,15 +292,19 @@ fn no_name_as_unit(query: &mut ast::Query) -> Result<()> {
     refuse(found, "in a view dateDiff by an alias that is called as a unit (give it another name)")
 }
 
-/// Refuses `WITH c(a, b) AS …` where that gives other names: in a view without parameters ClickHouse forgets them.
+/// Refuses `WITH c(a, b) AS …` where the query does not write these names too: in a view without parameters ClickHouse forgets them.
 fn no_names_of_ctes(query: &mut ast::Query) -> Result<()> {
-    let name_of = |e: &ast::Expr| e.alias.as_ref().map_or_else(|| crate::sql::column_name(e), |a| a.value.clone());
+    let name_of = |e: &ast::Expr| match (&e.alias, &e.kind) {
+        (Some(alias), _) => Some(alias.value.clone()),
+        (None, ast::ExprKind::Identifier(parts)) => parts.last().map(|own| own.value.clone()),
+        (None, _) => None,
+    };
     let mut found = false;
     each_cte(query, &mut |names, own| {
         let given = crate::sql::walk::first_select(own).projection.iter().map(name_of);
-        found |= !names.is_empty() && !given.eq(names.iter().map(|name| name.value.clone()));
+        found |= !names.is_empty() && !given.eq(names.iter().map(|name| Some(name.value.clone())));
     });
-    refuse(found, "in a view a list of other names for the columns of a CTE (give them aliases)")
+    refuse(found, "in a view a list of other names for the columns of a CTE than its query writes (give them aliases)")
 }
 
 /// What a view's query says: its text, the table that it follows, and the columns that it gives. The query is made to mean
@@ -339,19 +340,14 @@ pub(super) fn view_of(
     no_names_of_ctes(query)?;
     let mut source = None;
     if materialized {
-        let (mut needs_parts, mut has_from) = (false, false);
-        let first = way_to_first_table(query, &mut |select| {
-            needs_parts |= reads_as_of_parts(select);
-            has_from = select.from.is_some();
-        });
+        let mut has_from = false;
+        let first = way_to_first_table(query, &mut |select| has_from = select.from.is_some());
         let first = first.and_then(|t| Some((t.database.as_ref()?, &t.name)));
         if first.is_none() && has_from {
             let text = "StorageMaterializedView cannot be created from table functions";
             return Err(Error::new(Code::NotSupportedInMaterializedView, text));
         }
-        if needs_parts {
-            return Err(of_parts());
-        }
+        check_unions(query)?;
         source =
             first.map(|(d, name)| TableRef { database: d.value.as_str().into(), name: name.value.as_str().into() });
     }
@@ -363,7 +359,6 @@ pub(super) fn view_of(
     if materialized {
         // Told now: no WHERE comes later, and it would fail each INSERT into the table that is followed.
         bound.plan.check_keys()?;
-        check_unions(query)?;
     }
     // Told now: a view that needs this setting, and has it not in its own SETTINGS, would fail the INSERTs of other sessions.
     if materialized && env.settings.bool_or("allow_lossy_numeric_supertype", false)? {

@@ -226,14 +226,10 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT arrayFold((acc, x) -> acc + x, [1, 2, 3], toInt64(0))"],
         never_constant: |_| true,
         infer: |a| match (a.first(), a.last()) {
-            (Some(f), Some(initial)) if f.ty.equals_but_for_zones(&initial.ty) => Ok(initial.ty.clone()),
-            (Some(f), Some(initial)) => Err(Error::new(
-                Code::TypeMismatch,
-                format!(
-                    "Return type of lambda function must be the same as the accumulator type. Inferred return type '{}', inferred accumulator type '{}'",
-                    f.ty, initial.ty
-                ),
-            )),
+            (Some(f), Some(initial)) => {
+                let (given, kept) = (f.ty.without_inner_dictionaries(), initial.ty.without_inner_dictionaries());
+                fits_accumulator(&given, &kept).map(|()| initial.ty.clone())
+            }
             _ => Err(illegal(&Type::Nothing, "arrayFold")),
         },
         low_cardinality: super::LowCardinality::Own,
@@ -470,6 +466,17 @@ fn zip_unaligned(call: &Call<'_>) -> Result<ArrayRef> {
     lists(call.result, longest.iter().map(|n| *n as usize), Arc::new(items))
 }
 
+/// 53 where the lambda of `arrayFold` gives another type than its accumulator has.
+pub(crate) fn fits_accumulator(given: &Type, kept: &Type) -> Result<()> {
+    if given.equals_but_for_zones(kept) {
+        return Ok(());
+    }
+    let text = format!(
+        "Return type of lambda function must be the same as the accumulator type. Inferred return type '{given}', inferred accumulator type '{kept}'"
+    );
+    Err(Error::new(Code::TypeMismatch, text))
+}
+
 /// One step per place in the arrays, over the rows that reach so far.
 fn fold(call: &Call<'_>) -> Result<ArrayRef> {
     let last = call.args.len() - 1;
@@ -480,7 +487,7 @@ fn fold(call: &Call<'_>) -> Result<ArrayRef> {
         return Err(Error::new(Code::SizesOfArraysDoNotMatch, "Arrays passed to arrayFold must have equal size"));
     }
     // Between the steps it has no dictionaries: they would grow with each.
-    let plain = call.result.without_inner_dictionaries();
+    let (plain, plain_step) = (call.result.without_inner_dictionaries(), call.types[0].without_inner_dictionaries());
     let mut accumulator = coerce(&call.array(last)?, call.result, &plain)?;
     let longest = first.offsets().lengths().max().unwrap_or(0);
     for step in 0..longest {
@@ -496,7 +503,7 @@ fn fold(call: &Call<'_>) -> Result<ArrayRef> {
             let at = UInt32Array::from(rows.iter().map(|r| bounds(list, *r).0 + step as u32).collect::<Vec<u32>>());
             arguments.push(take(list.values(), &at)?);
         }
-        let next = coerce(&lambda.eval(&lengths, &arguments)?, call.result, &plain)?;
+        let next = coerce(&lambda.eval(&lengths, &arguments)?, &call.types[0], &plain_step)?;
         let mut changed = 0;
         let picks: Vec<(usize, usize)> = (0..call.rows)
             .map(|r| {

@@ -147,6 +147,8 @@ fn difference(call: &Call<'_>, whole: bool) -> Result<ArrayRef> {
         let (seconds, ticks) = instants.utc(row, offsets);
         (seconds.min(end), ticks)
     };
+    // Nanoseconds of a second, or of a shorter unit.
+    let per_unit = 10i64.pow(9 - u32::from(time::unit_digits(unit)));
     let mut out = Vec::with_capacity(call.rows);
     for row in 0..call.rows {
         let (from, to) = (utc(&a, row, &mut za, end_a), utc(&b, row, &mut zb, end_b));
@@ -165,7 +167,6 @@ fn difference(call: &Call<'_>, whole: bool) -> Result<ArrayRef> {
         let (from, to) = (nanos(from, a.per_second()), nanos(to, b.per_second()));
         let forward = if wraps { from as i64 <= to as i64 } else { from <= to };
         if time::unit_digits(unit) > 0 || unit == Second {
-            let per_unit = 10i64.pow(9 - u32::from(time::unit_digits(unit)));
             // Digits are cut off, which before 1970 is towards it.
             let at = |n: i128| n / i128::from(per_unit);
             let n = if unit == Second { steps } else { (at(to) - at(from)) as i64 };
@@ -224,7 +225,11 @@ fn difference(call: &Call<'_>, whole: bool) -> Result<ArrayRef> {
 /// Ticks below a second as ClickHouse compares them: by milli-, micro- and nanoseconds, of which the last that the precision begins are
 /// not filled up with zeros. So .5 of a DateTime64(1) is less than .400 of a DateTime64(3).
 fn fraction(ticks: i64, per_second: i128) -> i64 {
-    let (milli, micro) = ((per_second as i64 / 1_000).max(1), (per_second as i64 / 1_000_000).max(1));
+    let (milli, micro) = match per_second as i64 {
+        ..=1_000 => return ticks * 1_000_000,
+        1_000_000_000 => return ticks,
+        per => (per / 1_000, (per / 1_000_000).max(1)),
+    };
     ticks / milli * 1_000_000 + ticks % milli / micro * 1_000 + ticks % micro
 }
 

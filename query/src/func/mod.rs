@@ -20,7 +20,7 @@ mod array_make;
 mod array_ranked;
 mod array_scores;
 mod array_search;
-mod array_sets;
+pub(crate) mod array_sets;
 mod array_shuffle;
 mod array_split;
 mod array_sums;

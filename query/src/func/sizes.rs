@@ -119,9 +119,8 @@ fn sizes(values: &ArrayRef, ty: &Type, by: &Measure) -> Result<Vec<u64>> {
             nested(map.offsets(), keys.into_iter().zip(items).map(|(k, v)| k + v).collect())
         }
         Type::Tuple(elements) if elements.is_empty() => vec![by.unit; values.len()],
-        Type::AggregateFunction(_) => {
-            let name = if by.nothing > 0 { "blockSerializedSize" } else { "byteSize" };
-            return Err(Error::unsupported(format!("{name} of states of aggregate functions")));
+        Type::AggregateFunction(_) if by.nothing > 0 => {
+            return Err(Error::unsupported("blockSerializedSize of states of aggregate functions"));
         }
         Type::Tuple(elements) => {
             let tuple = values.as_struct_opt().ok_or_else(wrong)?;

@@ -5,3 +5,5 @@ CREATE VIEW swapped AS WITH c(v, k) AS (SELECT 1 AS k, 5 AS v) SELECT k, v FROM 
 CREATE VIEW renamed AS WITH c(a, b) AS (SELECT 1 AS k, 5 AS v) SELECT * FROM c;
 CREATE VIEW same AS WITH c(k, v) AS (SELECT 1 AS k, 5 AS v) SELECT * FROM c;
 SELECT * FROM same;
+CREATE VIEW of_table AS WITH c(number) AS (SELECT n.number FROM numbers(2) AS n) SELECT * FROM c;
+SELECT * FROM of_table;

@@ -10,3 +10,4 @@ SELECT n, toUInt32(addMonths(toDateTime(t,'America/New_York'),n)), toUInt32(addY
 
 SELECT toUnixTimestamp(makeDateTime(1969,12,31,19,1,1,'America/New_York'));
 SELECT toUInt32(makeDateTime(y,m,d,h,1,1,'America/New_York')), toUInt32(YYYYMMDDhhmmssToDateTime(y*10000000000+m*100000000+d*1000000+h*10000+101,'America/New_York')), toUInt32(makeDateTime(y,m,d,h,1,1,'UTC')) FROM values('y Int64,m Int64,d Int64,h Int64',(1969,12,31,19),(1969,12,31,18),(1969,12,30,19),(1969,12,31,30),(1969,12,30,60),(1969,11,31,23),(1968,12,31,23),(1969,1,1,99),(1969,12,28,99));
+SELECT arrayFold((a, x) -> concat(a, x), ['a'], toLowCardinality(toString(number))) FROM numbers(2);
