@@ -283,6 +283,7 @@ impl<'a> Binder<'a> {
         }
         self.has_settings_of(function.name, &args)?;
         if !f.form.is_stored() {
+            self.has_settings_of_texts(function.name, &args)?;
             super::refused_calls::check(&f.name, function.name, &args, &self.env.context)?;
             super::refused_calls::has_one_value(function, &args, s)?;
         } else if function.always_zero {

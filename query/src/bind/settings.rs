@@ -12,7 +12,7 @@ use crate::expr::Expr;
 use crate::plan::cut::Count;
 use crate::plan::{Bound, Plan};
 use crate::sql::ast;
-use olly_types::{Code, Error, Result, Type};
+use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -67,6 +67,41 @@ const OF_FUNCTIONS: &[(&[&str], &[&str])] = &[
 
 /// Those that `toString` of a Bool looks at.
 const OF_BOOLS: &[&str] = &["bool_false_representation", "bool_true_representation"];
+
+/// Those by which times are read of texts; the first one only inside of arrays, tuples and maps.
+const OF_READING: &[&str] =
+    &["date_time_input_format", "cast_string_to_date_time_mode", "input_format_read_datetime_number_as_raw_value"];
+
+/// Those by which values become texts.
+const OF_WRITING: &[&str] = &[
+    "date_time_64_output_format_cut_trailing_zeros_align_to_groups_of_thousands",
+    "output_format_trim_fixed_string",
+    "output_format_values_escape_quote_with_quote",
+];
+
+const OF_TYPE_NAMES: &[&str] = &["print_pretty_type_names"];
+
+/// Which of these a call may look at.
+fn of_texts(function: &str, args: &[Expr]) -> &'static [&'static [&'static str]] {
+    let is_of = |word: &str| args.first().is_some_and(|e| e.ty.to_string().contains(word));
+    let makes = |word: &str| match args.last().and_then(Expr::as_literal) {
+        Some(Value::Bytes(ty)) if args.len() > 1 => String::from_utf8_lossy(ty).to_ascii_lowercase().contains(word),
+        _ => false,
+    };
+    let casts = matches!(function, "CAST" | "_CAST") || function.starts_with("accurateCast");
+    match function {
+        "toTypeName" if is_of("Tuple(") || is_of("Nested(") => &[OF_TYPE_NAMES],
+        "formatQuery" | "formatQueryOrNull" => &[OF_TYPE_NAMES],
+        "arrayStringConcat" | "concat" | "concatWithSeparator" | "format" | "toJSONString" | "toString" => {
+            &[OF_WRITING]
+        }
+        _ if (casts || function.starts_with("JSONExtract")) && makes("datetime") && is_of("String") => &[OF_READING],
+        _ if casts && makes("string") && is_of("Bool") => &[OF_WRITING, OF_BOOLS],
+        _ if casts && makes("string") => &[OF_WRITING],
+        _ if function.starts_with("toDateTime") && is_of("String") => &[&["cast_string_to_date_time_mode"]],
+        _ => &[],
+    }
+}
 
 /// The settings `offset` and `limit` of a query.
 #[derive(Clone, Copy, Default)]
@@ -123,7 +158,8 @@ impl Binder<'_> {
         let of_calls = |name: &str| {
             let of_function = OF_FUNCTIONS.iter().any(|(_, names)| names.contains(&name));
             let of_reads = Limited::READS.iter().any(|read| read.has(name));
-            of_function || of_reads || WHOLE_STATEMENT.contains(&name) || OF_BOOLS.contains(&name)
+            let of_text = [OF_READING, OF_WRITING, OF_TYPE_NAMES].iter().any(|names| names.contains(&name));
+            of_function || of_reads || of_text || WHOLE_STATEMENT.contains(&name) || OF_BOOLS.contains(&name)
         };
         let inside = Rc::new(self.settings().as_of_server(of_calls));
         let outside = self.settings.replace(inside);
@@ -158,6 +194,11 @@ impl Binder<'_> {
         }
         let own = OF_FUNCTIONS.iter().find(|(starts, _)| starts.iter().any(|start| function.starts_with(start)));
         own.map_or(Ok(()), |(_, names)| self.as_of_statement(&self.settings(), names))
+    }
+
+    /// The same for the settings by which texts are read and written. Stored definitions are spared: earlier builds took them.
+    pub(super) fn has_settings_of_texts(&self, function: &str, args: &[Expr]) -> Result<()> {
+        of_texts(function, args).iter().try_for_each(|names| self.as_of_statement(&self.settings(), names))
     }
 
     /// The settings inside of a query, and what they cut of its rows. `last`: its SETTINGS are those of a UNION, which cuts the rows.

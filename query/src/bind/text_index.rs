@@ -82,8 +82,13 @@ impl Binder<'_> {
         let filters = matches!(s.forbid, Some(Clause::Where | Clause::Prewhere))
             && self.settings().bool_or("use_skip_indexes", true)?;
         let splits = takes_tokenizer && args.len() == 2;
-        let matters = |i: &TextIndex| splits && i.tokenizer.is_some() || filters && i.preprocessor.is_some();
+        // An index that is ignored keeps its tokenizer.
+        let settings = self.settings();
+        let ignored = settings.get("ignore_data_skipping_indices").unwrap_or_default();
+        let filters_by = |i: &TextIndex| filters && !ignored.split(',').any(|n| n.trim().trim_matches('`') == i.name);
+        let matters = |i: &TextIndex| splits && i.tokenizer.is_some() || filters_by(i) && i.preprocessor.is_some();
         let Some(index) = self.index_of(text, f, &matters, s)? else { return Ok(()) };
+        let filters = filters_by(&index);
         if let Some(preprocessor) = index.preprocessor.as_ref().filter(|_| filters) {
             // Tokens in an array are taken as they are.
             let is_text = |e: &Expr| e.ty.base().is_string();

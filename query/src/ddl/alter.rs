@@ -189,7 +189,12 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&Alter
         commands.iter().skip(1).try_for_each(|command| partition::check(env, table, command))?;
         return super::one_by_one(commands, |command| partition::command(env, table, command));
     }
-    commands.iter().try_for_each(|command| guards::mutation(table, command))?;
+    for command in commands {
+        guards::mutation(table, command)?;
+        if let AlterCommand::Update { partition: None, filter, .. } = command {
+            guards::narrow_condition(env, table, filter)?;
+        }
+    }
     let own = mutate::with_rows(env, table);
     mutate::commands(env, table, commands, format_alter_command)?;
     super::expire::behind_updates(env, table, commands);

@@ -16,7 +16,7 @@ use crate::sql::ast::{self, StatementKind};
 use crate::sql::display::{
     format_bare, format_expr, format_query, format_statement, quote_ident, write_ident, write_string,
 };
-use crate::sql::rewrite::qualify;
+use crate::sql::rewrite::{each_cte, each_table, expressions, qualify};
 use crate::sql::{ParseOptions, parse_statement};
 use olly_types::catalog::CatalogCommand;
 use olly_types::error::tried;
@@ -115,6 +115,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     let query = source(env, &made, &database)?;
     check_lifetime(&made)?;
     check_open_ends(&made)?;
+    check_condition(&made)?;
     let is_end = |c: &ColumnDef| made.range.iter().any(|(least, most)| *c.name == least.value || *c.name == most.value);
     columns.iter().filter(|c| !is_end(c)).try_for_each(|c| check_type(&c.ty))?;
     for c in columns.iter().filter(|c| !first.iter().any(|key| *key.value == *c.name)) {
@@ -202,6 +203,50 @@ fn check_open_ends(d: &ast::CreateDictionary) -> Result<()> {
     };
     let matters = d.layout.iter().flat_map(|l| &l.args).any(is_off) && d.attributes.iter().any(may_be_null);
     super::columns::refuse(matters, "convert_null_range_bound_to_open 0 (leave such rows out in the source)")
+}
+
+/// What stands for `{condition}` while a source's query is looked at.
+const CONDITION: &str = "__keys_that_are_asked_for";
+
+/// Refuses a source that gives other rows for the keys that ClickHouse names in `{condition}` than for all, which are loaded here.
+fn check_condition(d: &ast::CreateDictionary) -> Result<()> {
+    let given = d.source.iter().flat_map(|s| &s.args).find(|(name, _)| name == "QUERY").map(|(_, e)| &e.kind);
+    let (Some(ast::ExprKind::Literal(ast::Literal::String(text))), Lifetime::Query) = (given, lifetime(d)) else {
+        return Ok(());
+    };
+    let mut query = crate::bind::view_query(&parameter_text(text.clone()).replace("{condition}", CONDITION))?;
+    let mut mixes = mixes_keys(&query);
+    each_cte(&mut query, &mut |_, own| mixes |= mixes_keys(own));
+    each_table(&mut query, &mut |table| {
+        mixes |= matches!(table, ast::TableExprKind::Subquery(own) if mixes_keys(own));
+    });
+    let what = "{condition} of a dictionary below LIMIT, or below an aggregate or a window of all rows (say LIMIT BY, GROUP BY or PARTITION BY its key)";
+    super::columns::refuse(mixes, what)
+}
+
+/// Whether a query cuts or joins together the rows that [`CONDITION`] leaves, without a key.
+fn mixes_keys(query: &ast::Query) -> bool {
+    fn of_all_rows(e: &ast::Expr, is_grouped: bool) -> bool {
+        let mut found = match &e.kind {
+            ast::ExprKind::Function(f) => match f.over.as_deref() {
+                Some(ast::Over::Spec(window)) => window.partition_by.is_empty(),
+                Some(ast::Over::Named(_)) => false,
+                None => !is_grouped && crate::agg::combinator::is_aggregate(&f.name),
+            },
+            _ => false,
+        };
+        crate::sql::walk::for_each_child(e, &mut |own| found |= of_all_rows(own, is_grouped));
+        found
+    }
+    match query {
+        ast::Query::Set(chain) => mixes_keys(&chain.first) || chain.rest.iter().any(|(_, own)| mixes_keys(own)),
+        ast::Query::Select(s) => {
+            let is_cut = s.limit.is_some() || s.offset.is_some() || s.range.is_some();
+            let mut found = is_cut || s.windows.iter().any(|(_, window)| window.partition_by.is_empty());
+            expressions(&mut ast::Select::clone(s), &mut |e| found |= of_all_rows(e, s.group_by.is_some()));
+            found && format_query(query, false).contains(CONDITION)
+        }
+    }
 }
 
 /// Loads dictionaries anew. Those that fail keep the rows which they had; the first error is told.

@@ -11,6 +11,7 @@ use olly_types::catalog::CatalogCommand;
 use olly_types::partition::Partitions;
 use olly_types::schema::{Engine, TableRef, TableSchema};
 use olly_types::{Code, Error, Result};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// What takes a table away, with the one that was made for it.
@@ -46,10 +47,14 @@ pub(super) fn in_place_of(
 }
 
 pub(super) fn drop_objects(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Result<Outcome> {
-    if d.action == DropAction::Detach && d.names.len() > 1 {
+    if d.action != DropAction::Drop && d.names.len() > 1 {
         return Err(Error::new(Code::SyntaxError, "Only Support DROP multiple tables currently."));
     }
-    for name in &d.names {
+    // Names mean what they did at the start: of `t, t` the second is not the stored table that the first has hidden.
+    let mut own = BTreeSet::new();
+    let is_own = |name: &ast::TableName| name.database.is_none() && env.session.temporary(&name.name.value).is_some();
+    let names: Vec<_> = d.names.iter().filter(|name| !is_own(name) || own.insert(name.name.value.clone())).collect();
+    for name in names {
         match (d.kind, d.action) {
             (ObjectKind::Table | ObjectKind::View | ObjectKind::Dictionary, action) => {
                 drop_table(env, d, action, name)?
@@ -88,6 +93,7 @@ fn truncate_database(env: &Arc<QueryEnv>, d: &ast::DropStatement, database: &str
     if env.shared.catalog.database(database).is_none() {
         return if d.if_exists { Ok(()) } else { Err(unknown_table(env, database, "")) };
     }
+    super::columns::refuse(d.if_empty, "TRUNCATE IF EMPTY of a database")?;
     let tables = env.shared.catalog.tables(database);
     let Some(wanted) = &d.all_tables else {
         // Detached tables stay, and these have no rows of their own.

@@ -438,6 +438,12 @@ pub(super) fn own_settings(engine: Engine, changes: &[ast::SettingChange]) -> Re
                     super::table_settings::in_range(s, "Bool", &value.to_ascii_lowercase())
                         .map(|()| (s.name.clone(), value))
                 }
+                // The rows of a File table are in the store: they are not written as a text and read again.
+                name if value != "0"
+                    && (name.ends_with("_skip_first_lines") || name == "output_format_float_precision") =>
+                {
+                    Err(Error::unsupported(format!("setting {name} of engine {}", engine.name())))
+                }
                 _ => Ok((s.name.clone(), value)),
             }
         }

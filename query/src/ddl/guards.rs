@@ -1,12 +1,16 @@
-//! Settings that forbid an ALTER or OPTIMIZE which ClickHouse would pay for with indexes or projections that it has to make anew.
+//! What forbids an ALTER, DELETE or OPTIMIZE in ClickHouse although it could be done here: above all the settings against those that
+//! it would pay for with indexes or projections that it has to make anew.
 //!
 //! Invariant: they refuse statements, never a table that is there.
 
 use super::readers::reads_column;
-use crate::sql::ast::AlterCommand;
+use crate::bind::{Binder, visible};
+use crate::exec::QueryEnv;
+use crate::sql::ast::{self, AlterCommand};
 use crate::sql::rewrite::is_within;
 use olly_types::schema::{ColumnDef, TableSchema};
-use olly_types::{Code, Error, Result};
+use olly_types::{Code, Error, Result, Type};
+use std::sync::Arc;
 
 const INDEX_MODE: &str = "alter_column_secondary_index_mode";
 const PROJECTION_MODE: &str = "deduplicate_merge_projection_mode";
@@ -74,4 +78,29 @@ pub(super) fn mutation(table: &TableSchema, command: &AlterCommand) -> Result<()
         return Err(Error::new(Code::SupportIsDisabled, text));
     }
     Ok(())
+}
+
+/// 43 for the condition of an `ALTER … UPDATE` or a `DELETE FROM` without a partition that is a wider number than UInt8, as when its
+/// comparison was forgotten: ClickHouse puts it into an `if`.
+pub(super) fn narrow_condition(env: &Arc<QueryEnv>, table: &TableSchema, filter: &ast::Expr) -> Result<()> {
+    // It would be asked twice.
+    if holds_subquery(filter) {
+        return Ok(());
+    }
+    // What else is wrong with it is told where it is carried out.
+    let Ok(bound) = Binder::new(env, None).standalone(filter, &visible(&table.columns)) else { return Ok(()) };
+    let ty = bound.ty.base();
+    if !ty.is_number() || matches!(ty, Type::UInt8 | Type::Bool) {
+        return Ok(());
+    }
+    Err(Error::new(
+        Code::IllegalTypeOfArgument,
+        format!("Illegal type {ty} of the condition. Must be UInt8: compare it with a value"),
+    ))
+}
+
+fn holds_subquery(e: &ast::Expr) -> bool {
+    let mut found = matches!(e.kind, ast::ExprKind::Subquery(_));
+    crate::sql::walk::for_each_child(e, &mut |part| found = found || holds_subquery(part));
+    found
 }

@@ -326,6 +326,9 @@ pub fn delete(env: &Arc<QueryEnv>, d: &ast::Delete) -> Result<Outcome> {
     if !is_patch {
         super::guards::mutation(&table, &command)?;
     }
+    if !is_patch && d.partition.is_none() {
+        super::guards::narrow_condition(env, &table, &d.filter)?;
+    }
     let shown = |c: &AlterCommand| format_alter_command(c).replacen("DELETE", "UPDATE _row_exists = 0", 1);
     commands(env, &table, &[&command], shown).map(|()| Outcome::Done)
 }

@@ -199,6 +199,10 @@ fn compared(env: &Arc<QueryEnv>, table: &TableSchema, by: &[ast::Expr]) -> Resul
             if table.column_named(&other).is_some() { Code::NoSuchColumnInTable } else { Code::NotFoundColumnInBlock };
         return Err(Error::new(code, format!("DEDUPLICATE BY takes whole stored columns, and {other} is none")));
     }
+    let mut seen = HashSet::new();
+    if let Some(twice) = names.iter().find(|name| !seen.insert(*name)) {
+        return Err(Error::new(Code::BadArguments, format!("Column {twice} queried more than once")));
+    }
     let found: Vec<ColumnId> = shown().filter(|c| names.iter().any(|n| **n == *c.name)).map(|c| c.id).collect();
     let is_key = |c: &ColumnDef| in_declared_key(table, c) || table.folding_key().contains(&c.id);
     if let Some(key) = shown().find(|c| !found.contains(&c.id) && is_key(c)) {
@@ -218,6 +222,7 @@ fn names_written(e: &ast::Expr) -> Option<Vec<String>> {
             && all.iter().all(|t| matches!(t, ast::Transformer::Except { .. } | ast::Transformer::ExceptRegex { .. }))
     };
     match &e.kind {
+        _ if e.alias.is_some() || e.parenthesized => None,
         ast::ExprKind::Identifier(parts) if parts.len() == 1 => Some(vec![crate::sql::column_name(e)]),
         ast::ExprKind::Asterisk(all) => only_picks(&all.qualifier, &all.transformers).then(Vec::new),
         ast::ExprKind::Columns(some) => only_picks(&some.qualifier, &some.transformers).then(|| match &some.pattern {

@@ -66,9 +66,21 @@ fn partitioned(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Arc<TableSche
     Ok(own)
 }
 
-/// Fails where a command's partition is none that the table could have.
+/// Fails where a command is refused whatever the earlier ones do, or its partition is none that the table could have.
 pub(super) fn check(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {
     use AlterCommand::*;
+    match command {
+        DropPartition { detached: true, .. } => may_drop_detached(env)?,
+        DropPartition { partition: ast::Partition::Part(name), .. }
+        | DetachPartition { partition: ast::Partition::Part(name) }
+        | AttachPartition { partition: ast::Partition::Part(name), .. } => well_named(&String::from_utf8_lossy(name))?,
+        ReplacePartition { partition: ast::Partition::All, .. }
+        | MovePartitionToTable { partition: ast::Partition::All, .. } => return Err(not_all()),
+        AttachPartition { from: Some(from), .. } | ReplacePartition { from, .. } => not_temporary(env, from)?,
+        // These change nothing, and always fail.
+        ForgetPartition { .. } | Freeze { .. } | Unfreeze { .. } => self::command(env, table, command)?,
+        _ => {}
+    }
     match command {
         DropPartition { partition, .. }
         | DetachPartition { partition }
@@ -79,16 +91,39 @@ pub(super) fn check(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &Alt
     }
 }
 
+fn may_drop_detached(env: &QueryEnv) -> Result<()> {
+    if env.settings.bool_or("allow_drop_detached", false)? {
+        return Ok(());
+    }
+    let text = "Cannot execute query: DROP DETACHED PART is disabled (see allow_drop_detached setting).";
+    Err(Error::new(Code::SupportIsDisabled, text))
+}
+
+/// 233 for what is neither like the name of a part of ClickHouse nor like one of the store's own.
+fn well_named(name: &str) -> Result<()> {
+    let is_number = |field: &str| field.parse::<u64>().is_ok();
+    if name.split('_').skip(1).take(3).filter(|field| is_number(field)).count() == 3 || name.split('-').count() == 3 {
+        return Ok(());
+    }
+    Err(Error::new(Code::BadDataPartName, format!("Unexpected part name: {name} for format version: 1.")))
+}
+
+fn not_all() -> Error {
+    Error::new(Code::SupportIsDisabled, "Only support DROP/DETACH/ATTACH PARTITION ALL currently.")
+}
+
+fn not_temporary(env: &QueryEnv, name: &ast::TableName) -> Result<()> {
+    let is_temporary = name.database.is_none() && env.session.temporary(&name.name.value).is_some();
+    super::columns::refuse(is_temporary, "a partition FROM a temporary table")
+}
+
 pub(super) fn command(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {
     use AlterCommand::*;
     let own = partitioned(env, table)?;
     match command {
         DropPartition { detached: false, partition } => change(env, &own, partition, PartitionChange::Drop),
         DropPartition { detached: true, partition } => {
-            if !env.settings.bool_or("allow_drop_detached", false)? {
-                let text = "Cannot execute query: DROP DETACHED PART is disabled (see allow_drop_detached setting).";
-                return Err(Error::new(Code::SupportIsDisabled, text));
-            }
+            may_drop_detached(env)?;
             change(env, &own, partition, PartitionChange::DropDetached)
         }
         DetachPartition { partition } => change(env, &own, partition, PartitionChange::Detach),
@@ -283,8 +318,7 @@ fn shown(partition: &ast::Partition) -> String {
 
 /// The table that ATTACH and REPLACE PARTITION … FROM name.
 fn source(env: &Arc<QueryEnv>, name: &ast::TableName, into: &TableSchema) -> Result<Arc<TableSchema>> {
-    let is_temporary = name.database.is_none() && env.session.temporary(&name.name.value).is_some();
-    super::columns::refuse(is_temporary, "a partition FROM a temporary table")?;
+    not_temporary(env, name)?;
     let from = find_table(env, name.database.as_ref().map(|d| d.value.as_str()), &name.name.value)?;
     if !from.engine.is_merge_tree() {
         let (own, other) = (from.table_ref(), into.table_ref());
@@ -377,8 +411,7 @@ fn copy(
     how: How,
 ) -> Result<()> {
     if *partition == ast::Partition::All && how != How::Attach {
-        let text = "Only support DROP/DETACH/ATTACH PARTITION ALL currently.";
-        return Err(Error::new(Code::SupportIsDisabled, text));
+        return Err(not_all());
     }
     if how == How::Replace {
         droppable(env, into, &which(env, into, partition)?)?;

@@ -57,7 +57,7 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
         if r.if_exists.contains(&place) && present.is_none() {
             continue;
         }
-        if r.kind == ObjectKind::Dictionary && present.as_ref().is_some_and(|t| t.engine != Engine::Dictionary) {
+        if r.kind == ObjectKind::Dictionary && present.iter().chain(&other).any(|t| t.engine != Engine::Dictionary) {
             let text = "Use RENAME/EXCHANGE TABLE (instead of RENAME/EXCHANGE DICTIONARY) for tables";
             return Err(Error::new(Code::IncorrectQuery, text));
         }

@@ -31,7 +31,6 @@ pub(crate) fn is_of_session(env: &QueryEnv, kind: &StatementKind) -> Result<bool
         StatementKind::CreateTable(c) => c.temporary && env.settings.u64_or("readonly", 0)? != 1,
         StatementKind::CreateView(v) => v.temporary,
         StatementKind::Alter(a) => a.temporary && a.name.database.is_none() || is_own(&a.name),
-        // Of `t, t` the second is the stored table that the first has hidden.
         StatementKind::Drop(d) if matches!(d.kind, ObjectKind::Table | ObjectKind::View) => {
             matches!(d.names.as_slice(), [name] if d.temporary || is_own(name))
         }

@@ -298,6 +298,8 @@ fn has_no_rows(text: &[u8]) -> bool {
 }
 
 fn with_values(env: &Arc<QueryEnv>, mut sink: TableSink, columns: &[(String, Type)], text: &[u8]) -> Result<Outcome> {
+    let mut own = env.settings.changed().filter(|(name, _)| name.starts_with("input_format_values_"));
+    own.try_for_each(|(name, value)| crate::settings::check_for_formats(name, value))?;
     env.counters.used.note(Used::Format, "Values");
     let mut input = ValuesInput::new(env, columns)?;
     input.push(text);

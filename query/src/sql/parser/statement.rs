@@ -358,7 +358,7 @@ impl Parser<'_> {
             sync: false,
             all_tables: None,
         };
-        if action == DropAction::Truncate && (self.kw("ALL TABLES FROM") || self.kw("TABLES FROM")) {
+        if action == DropAction::Truncate && !d.temporary && (self.kw("ALL TABLES FROM") || self.kw("TABLES FROM")) {
             d.kind = ObjectKind::Database;
             d.if_exists = self.kw("IF EXISTS");
             d.names.push(TableName { database: None, name: self.ident()? });
@@ -371,7 +371,7 @@ impl Parser<'_> {
         } else {
             let mut named = action == DropAction::Truncate;
             for (word, kind) in OBJECTS {
-                if self.kw(word) {
+                if !(d.temporary && *kind == ObjectKind::Database) && self.kw(word) {
                     d.kind = *kind;
                     named = true;
                     break;
@@ -382,18 +382,15 @@ impl Parser<'_> {
             }
             d.if_exists = self.kw("IF EXISTS");
             d.if_empty = self.kw("IF EMPTY");
-            d.names = self.comma_list(|p| p.object_name(d.kind))?;
+            d.names = match d.kind {
+                ObjectKind::Database => vec![self.object_name(d.kind)?],
+                _ => self.comma_list(|p| p.table_name())?,
+            };
         }
         d.on_cluster = self.on_cluster()?;
-        loop {
-            if self.kw("PERMANENTLY") {
-                d.permanently = true;
-            } else if self.kw("SYNC") || self.kw("NO DELAY") {
-                d.sync = true;
-            } else if !self.kw("ASYNC") {
-                return Ok(StatementKind::Drop(Box::new(d)));
-            }
-        }
+        d.permanently = action == DropAction::Detach && self.kw("PERMANENTLY");
+        d.sync = self.kw("SYNC") || self.kw("NO DELAY");
+        Ok(StatementKind::Drop(Box::new(d)))
     }
 
     fn rename(&mut self) -> Parsed<StatementKind> {

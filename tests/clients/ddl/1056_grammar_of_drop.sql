@@ -1,0 +1,22 @@
+-- What is no statement to ClickHouse takes nothing away.
+CREATE DATABASE stays;
+CREATE DATABASE stays_too;
+CREATE TABLE stays.t ENGINE = MergeTree ORDER BY a AS SELECT number AS a FROM numbers(3);
+CREATE TABLE stays.u ENGINE = MergeTree ORDER BY a AS SELECT number AS a FROM numbers(2);
+TRUNCATE TABLE stays.t, stays.u;
+TRUNCATE TABLE stays.t PERMANENTLY;
+TRUNCATE TABLE stays.t SYNC SYNC;
+TRUNCATE TEMPORARY ALL TABLES FROM stays;
+TRUNCATE TEMPORARY DATABASE stays;
+TRUNCATE DATABASE stays, stays_too;
+DROP TABLE stays.t PERMANENTLY;
+DROP TABLE stays.t ASYNC;
+DROP TEMPORARY DATABASE stays;
+DROP DATABASE stays PERMANENTLY;
+DROP DATABASE stays, stays_too;
+SELECT (SELECT count() FROM stays.t) AS t, (SELECT count() FROM stays.u) AS u;
+DETACH TABLE stays.t PERMANENTLY SYNC;
+ATTACH TABLE stays.t;
+DROP TABLE stays.t, stays.u NO DELAY;
+DROP DATABASE stays SYNC;
+DROP DATABASE stays_too;
