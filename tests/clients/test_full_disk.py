@@ -289,3 +289,24 @@ def test_a_disk_that_refuses_parts_while_it_has_bytes_free_is_full(own, disk):
     allow(inodes.f_files)
     until(server.ready, 30, "room for parts")
     assert server.query("SELECT count() FROM t") == f"{stored}\n"
+
+
+@pytest.mark.parametrize("command", ["DROP COLUMN s", "CLEAR COLUMN s"])
+def test_rewritten_parts_have_no_values_of_columns_that_went(own, command):
+    server = own().start()
+    server.query("CREATE TABLE t (k UInt64, x UInt8, s String) ENGINE = MergeTree ORDER BY k")
+    server.query("INSERT INTO t SELECT number, number % 7, concat('hunter2', randomString(1000)) FROM numbers(2000)")
+    server.query("ALTER TABLE t UPDATE x = x + 1 WHERE 1")  # The rows are in parts then.
+    has_values = lambda: any(b"hunter2" in read_if_there(part) for part in server.data.glob("groups/*/parts/*"))
+    assert has_values()
+    server.query(f"ALTER TABLE t {command}")
+    server.query("ALTER TABLE t REWRITE PARTS")
+    until(lambda: not has_values(), what="the removal of the old parts")
+    assert server.client().rows("SELECT count(), countIf(x = k % 7 + 1) FROM t") == [[2000, 2000]]
+
+
+def read_if_there(path):
+    try:
+        return path.read_bytes()
+    except FileNotFoundError:
+        return b""

@@ -79,3 +79,16 @@ def test_a_replica_has_the_defaults_and_constraints_of_the_first(own, columns, c
     with pytest.raises(QueryError, match=f"Code: {code}"):
         server.query(create("second", columns))
     server.query(create("second", "b UInt8 DEFAULT (1)"))
+
+
+def test_errors_name_the_table_that_is_detached_and_the_dictionary_that_needs_it(own):
+    server = own().start()
+    for name in ("r1", "r2"):
+        server.query(f"CREATE TABLE {name} (k UInt64, v UInt8) ENGINE = ReplicatedMergeTree('/p', '{name}') ORDER BY k")
+    server.query("CREATE DICTIONARY d (k UInt64, v UInt8) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'r1')) LAYOUT(HASHED()) LIFETIME(0)")
+    server.query("DETACH TABLE r1")
+    for sql in ("SELECT * FROM r1", "SELECT * FROM r2", "INSERT INTO r2 VALUES (1, 1)"):
+        with pytest.raises(QueryError, match=r"Code: 60.*default\.r1.* is detached.*ATTACH TABLE"):
+            server.query(sql)
+    with pytest.raises(QueryError, match="is detached.*while loading dictionary default.d"):
+        server.query("SELECT dictGet(d, 'v', 1)")

@@ -114,17 +114,16 @@ impl Binder<'_> {
             loader.loads.set(true);
             loader.load_dictionary(schema, made_by)
         });
-        let rows = match loaded.inspect_err(|e| slot.fail(e)) {
+        let named = |e: Error| Error {
+            message: format!("{}: while loading dictionary {}", e.message, schema.table_ref()),
+            ..e
+        };
+        let rows = match loaded.inspect_err(|e| slot.fail(e)).map_err(named) {
             Ok(rows) => rows,
             // As in ClickHouse the rows outlive their LIFETIME while the source fails; not where it is this query that does.
             Err(e) if lifetime(made_by) != Lifetime::Query && e.code != Code::MemoryLimitExceeded => {
                 self.env.cancel.check()?;
-                let message = format!(
-                    "{}: while loading dictionary {}, whose source SHOW CREATE DICTIONARY names",
-                    e.message,
-                    schema.table_ref()
-                );
-                return slot.get(Lifetime::Ever, uptime).ok_or(Error { message, ..e });
+                return slot.get(Lifetime::Ever, uptime).ok_or(e);
             }
             Err(e) => return Err(e),
         };

@@ -68,9 +68,9 @@ const OF_FUNCTIONS: &[(&[&str], &[&str])] = &[
 /// Those that `toString` of a Bool looks at.
 const OF_BOOLS: &[&str] = &["bool_false_representation", "bool_true_representation"];
 
-/// Those by which times are read of texts; the first one only inside of arrays, tuples and maps.
-const OF_READING: &[&str] =
-    &["date_time_input_format", "cast_string_to_date_time_mode", "input_format_read_datetime_number_as_raw_value"];
+/// The one by which a text becomes a time, and those by which it does inside of JSON, arrays, tuples and maps.
+const OF_TIMES: &[&str] = &["cast_string_to_date_time_mode"];
+const OF_INNER_TIMES: &[&str] = &["date_time_input_format", "input_format_read_datetime_number_as_raw_value"];
 
 /// Those by which values become texts.
 const OF_WRITING: &[&str] = &[
@@ -83,22 +83,33 @@ const OF_TYPE_NAMES: &[&str] = &["print_pretty_type_names"];
 
 /// Which of these a call may look at.
 fn of_texts(function: &str, args: &[Expr]) -> &'static [&'static [&'static str]] {
-    let is_of = |word: &str| args.first().is_some_and(|e| e.ty.to_string().contains(word));
-    let makes = |word: &str| match args.last().and_then(Expr::as_literal) {
-        Some(Value::Bytes(ty)) if args.len() > 1 => String::from_utf8_lossy(ty).to_ascii_lowercase().contains(word),
-        _ => false,
+    let holds = |is: fn(&Type) -> bool| args.first().is_some_and(|e| e.ty.is_or_holds(is));
+    let reads = || holds(|ty| ty.base().is_string());
+    let is_spelt = |ty: &Type| ty.is_compound() || matches!(ty, Type::DateTime64(..) | Type::FixedString(_));
+    let writes = || args.iter().any(|e| is_spelt(e.ty.base()));
+    let has_names = |ty: &Type| match ty.base() {
+        Type::Tuple(elements) => elements.iter().any(|(name, _)| name.is_some()),
+        ty => matches!(ty, Type::Nested(_)),
     };
-    let casts = matches!(function, "CAST" | "_CAST") || function.starts_with("accurateCast");
     match function {
-        "toTypeName" if is_of("Tuple(") || is_of("Nested(") => &[OF_TYPE_NAMES],
-        "formatQuery" | "formatQueryOrNull" => &[OF_TYPE_NAMES],
-        "arrayStringConcat" | "concat" | "concatWithSeparator" | "format" | "toJSONString" | "toString" => {
-            &[OF_WRITING]
+        "toTypeName" if holds(has_names) => return &[OF_TYPE_NAMES],
+        "formatQuery" | "formatQueryOrNull" => return &[OF_TYPE_NAMES],
+        "arrayStringConcat" | "concat" | "concatWithSeparator" | "format" | "toJSONString" | "toString" if writes() => {
+            return &[OF_WRITING];
         }
-        _ if (casts || function.starts_with("JSONExtract")) && makes("datetime") && is_of("String") => &[OF_READING],
-        _ if casts && makes("string") && is_of("Bool") => &[OF_WRITING, OF_BOOLS],
-        _ if casts && makes("string") => &[OF_WRITING],
-        _ if function.starts_with("toDateTime") && is_of("String") => &[&["cast_string_to_date_time_mode"]],
+        _ if (function.starts_with("toDateTime") || function == "toUnixTimestamp") && reads() => return &[OF_TIMES],
+        _ => {}
+    }
+    let casts = matches!(function, "CAST" | "_CAST") || function.starts_with("accurateCast");
+    let named = args.iter().skip(1).next_back().filter(|_| casts || function.starts_with("JSONExtract"));
+    let name = named.and_then(Expr::as_literal).and_then(Value::as_bytes);
+    let Some(made) = name.and_then(|name| Type::parse(&String::from_utf8_lossy(name)).ok()) else { return &[] };
+    if made.is_or_holds(|ty| matches!(ty.base(), Type::DateTime(_) | Type::DateTime64(..))) && reads() {
+        return if casts && !made.base().is_compound() { &[OF_TIMES] } else { &[OF_TIMES, OF_INNER_TIMES] };
+    }
+    match casts && made.is_or_holds(|ty| ty.base().is_string()) {
+        true if holds(|ty| *ty.base() == Type::Bool) => &[OF_WRITING, OF_BOOLS],
+        true if writes() => &[OF_WRITING],
         _ => &[],
     }
 }
@@ -158,8 +169,7 @@ impl Binder<'_> {
         let of_calls = |name: &str| {
             let of_function = OF_FUNCTIONS.iter().any(|(_, names)| names.contains(&name));
             let of_reads = Limited::READS.iter().any(|read| read.has(name));
-            let of_text = [OF_READING, OF_WRITING, OF_TYPE_NAMES].iter().any(|names| names.contains(&name));
-            of_function || of_reads || of_text || WHOLE_STATEMENT.contains(&name) || OF_BOOLS.contains(&name)
+            of_function || of_reads || WHOLE_STATEMENT.contains(&name) || OF_BOOLS.contains(&name)
         };
         let inside = Rc::new(self.settings().as_of_server(of_calls));
         let outside = self.settings.replace(inside);

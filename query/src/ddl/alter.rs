@@ -191,7 +191,10 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&Alter
     }
     for command in commands {
         guards::mutation(table, command)?;
-        if let AlterCommand::Update { partition: None, filter, .. } = command {
+        if let AlterCommand::Update { partition: None, filter, .. } = command
+            && !(env.settings.get("alter_update_mode") == Some("lightweight")
+                && mutate::takes_patches(env, table).is_ok())
+        {
             guards::narrow_condition(env, table, filter)?;
         }
     }

@@ -226,10 +226,14 @@ fn check_condition(d: &ast::CreateDictionary) -> Result<()> {
 
 /// Whether a query cuts or joins together the rows that [`CONDITION`] leaves, without a key.
 fn mixes_keys(query: &ast::Query) -> bool {
+    /// One that it is made after is looked at itself.
+    fn is_whole(window: &ast::WindowSpec) -> bool {
+        window.partition_by.is_empty() && window.parent.is_none()
+    }
     fn of_all_rows(e: &ast::Expr, is_grouped: bool) -> bool {
         let mut found = match &e.kind {
             ast::ExprKind::Function(f) => match f.over.as_deref() {
-                Some(ast::Over::Spec(window)) => window.partition_by.is_empty(),
+                Some(ast::Over::Spec(window)) => is_whole(window),
                 Some(ast::Over::Named(_)) => false,
                 None => !is_grouped && crate::agg::combinator::is_aggregate(&f.name),
             },
@@ -242,7 +246,7 @@ fn mixes_keys(query: &ast::Query) -> bool {
         ast::Query::Set(chain) => mixes_keys(&chain.first) || chain.rest.iter().any(|(_, own)| mixes_keys(own)),
         ast::Query::Select(s) => {
             let is_cut = s.limit.is_some() || s.offset.is_some() || s.range.is_some();
-            let mut found = is_cut || s.windows.iter().any(|(_, window)| window.partition_by.is_empty());
+            let mut found = is_cut || s.windows.iter().any(|(_, window)| is_whole(window));
             expressions(&mut ast::Select::clone(s), &mut |e| found |= of_all_rows(e, s.group_by.is_some()));
             found && format_query(query, false).contains(CONDITION)
         }

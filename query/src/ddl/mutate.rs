@@ -8,7 +8,7 @@ use super::alter_column::to_clear;
 use super::changes::Changes;
 use super::columns::refuse;
 use super::expire::expire;
-use super::older_rows::{is_computed, store_as_read, store_older};
+use super::older_rows::{is_computed, store_all, store_as_read};
 use super::readers::{computed_of_each_other, identifies_rows, in_declared_key};
 use super::tenants::for_each_tenant;
 use super::ttl::{self, Occasion};
@@ -226,7 +226,6 @@ impl<'a> Step<'a> {
             MaterializeIndex { partition, .. } | MaterializeProjection { partition, .. } => {
                 (partition, Action::Nothing)
             }
-            // Of new parts a query sees only that they have all columns.
             RewriteParts { partition } => (partition, Action::StoreAll),
             _ => return Err(Error::new(Code::LogicalError, "a command that changes no rows")),
         };
@@ -262,7 +261,7 @@ impl<'a> Step<'a> {
             Action::Materialize(column) => for_each_tenant(env, table, |env| materialize(env, table, meant, column)),
             Action::Clear(ids) => for_each_tenant(env, table, |env| clear(env, table, meant, ids)),
             Action::Expire => for_each_tenant(env, table, |env| expire(env, table, meant, Occasion::Materialize)),
-            Action::StoreAll => store_older(env, table, meant, TableSchema::is_young),
+            Action::StoreAll => store_all(env, table, meant),
             Action::Nothing => Ok(()),
         }
     }
@@ -334,7 +333,7 @@ pub fn delete(env: &Arc<QueryEnv>, d: &ast::Delete) -> Result<Outcome> {
 }
 
 /// Fails where ClickHouse makes no lightweight updates: tables take them that number their rows.
-fn takes_patches(env: &QueryEnv, table: &TableSchema) -> Result<()> {
+pub(super) fn takes_patches(env: &QueryEnv, table: &TableSchema) -> Result<()> {
     enabled(env, "enable_lightweight_update")?;
     if matches!(table.engine.folding(), Some(Folding::Summing | Folding::Aggregating)) {
         let text = format!(

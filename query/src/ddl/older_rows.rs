@@ -30,14 +30,19 @@ pub(super) fn store_for_alter(
     Ok(())
 }
 
-/// Stores some columns in the rows from before these came. A merge does so in ClickHouse with those that have a default.
-pub(super) fn store_older(
-    env: &Arc<QueryEnv>,
-    table: &Arc<TableSchema>,
-    meant: &Meant,
-    wanted: fn(&TableSchema, &ColumnDef) -> bool,
-) -> Result<()> {
-    for_each_tenant(&Arc::new(env.as_of_server()?), table, |env| store_as_read(env, table, meant, wanted))
+/// Stores the columns that [are computed](is_computed) in the rows from before these came, as a merge does in ClickHouse.
+pub(super) fn store_older(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant) -> Result<()> {
+    for_each_tenant(&Arc::new(env.as_of_server()?), table, |env| store_as_read(env, table, meant, is_computed))
+}
+
+/// `REWRITE PARTS`: writes all rows anew, with all columns that the table has and without the values of those that it had.
+pub(super) fn store_all(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant) -> Result<()> {
+    for_each_tenant(&Arc::new(env.as_of_server()?), table, |env| {
+        rewrite(env, table, meant, |b, now| {
+            let ids: Vec<ColumnId> = now.declared_stored().filter(|c| now.is_young(c)).map(|c| c.id).collect();
+            b.unhidden(|| b.as_read(now, &meant.values, &ids, AsRead::All)).map(Some)
+        })
+    })
 }
 
 /// Whether rows that are older than a column are read with its expression, or NULL of a former type with one.

@@ -7,7 +7,7 @@ use super::changes::Changes;
 use super::expire::expire;
 use super::mixed::Mixed;
 use super::mutate::{Meant, changeable, meant, settled, snapshot_of_step};
-use super::older_rows::{is_computed, store_older};
+use super::older_rows::store_older;
 use super::readers::in_declared_key;
 use super::tenants::for_each_tenant;
 use super::ttl::Occasion;
@@ -94,7 +94,7 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     }
     if merges {
         mixed.store(env, &own)?;
-        store_older(env, &own, &partition, is_computed)?;
+        store_older(env, &own, &partition)?;
     }
     if o.is_final && !env.shared.proposer.are_stopped(own.id, Merges::OfTtl) {
         for_each_tenant(env, &own, |env| expire(env, &own, &partition, Occasion::Optimize))?;
@@ -186,10 +186,19 @@ fn compared(env: &Arc<QueryEnv>, table: &TableSchema, by: &[ast::Expr]) -> Resul
             Error::new(Code::SyntaxError, text)
         })?);
     }
-    let names = with_binder(env, |b| b.named_columns(table, by)).map_err(|e| match e.code {
-        Code::UnknownIdentifier => Error::new(Code::NoSuchColumnInTable, e.message),
-        _ => e,
-    })?;
+    let mut names = Vec::new();
+    for e in by {
+        let own = with_binder(env, |b| b.named_columns(table, std::slice::from_ref(e))).map_err(|e| match e.code {
+            Code::UnknownIdentifier => Error::new(Code::NoSuchColumnInTable, e.message),
+            _ => e,
+        })?;
+        // Here a pattern picks among the columns that `*` has.
+        let is_pattern =
+            matches!(&e.kind, ast::ExprKind::Columns(some) if matches!(some.pattern, ast::ColumnsPattern::Regex(_)));
+        names.extend(
+            own.into_iter().filter(|name| !is_pattern || table.column_named(name).is_some_and(ColumnDef::insertable)),
+        );
+    }
     if names.is_empty() {
         return Err(Error::new(Code::EmptyListOfColumnsQueried, "DEDUPLICATE BY matches no column of the table"));
     }

@@ -297,7 +297,7 @@ fn no_names_of_ctes(query: &mut ast::Query) -> Result<()> {
     let name_of = |e: &ast::Expr| match (&e.alias, &e.kind) {
         (Some(alias), _) => Some(alias.value.clone()),
         (None, ast::ExprKind::Identifier(parts)) => parts.last().map(|own| own.value.clone()),
-        (None, _) => None,
+        (None, _) => Some(crate::sql::column_name(e)),
     };
     let mut found = false;
     each_cte(query, &mut |names, own| {
@@ -402,7 +402,10 @@ fn readable(query: &ast::Query) -> Result<String> {
 
 /// `MODIFY QUERY` of a materialized view.
 pub(super) fn modify_query(env: &Arc<QueryEnv>, t: &mut TableSchema, query: &ast::Query) -> Result<()> {
-    let env = &Arc::new(env.in_database(&t.database));
+    let mut env = env.in_database(&t.database);
+    // As for the INSERTs that it follows.
+    env.change_settings(query.settings())?;
+    let env = &Arc::new(env);
     let (made, given) = view_of(env, &mut query.clone(), true, false)?;
     let Some(own) = t.view.as_mut() else { return Err(Error::new(Code::LogicalError, "a view without a query")) };
     let target = own.target.as_ref().and_then(|t| env.shared.catalog.table(&t.database, &t.name));

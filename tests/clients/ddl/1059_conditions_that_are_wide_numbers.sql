@@ -15,3 +15,7 @@ INSERT INTO u VALUES (0, 1), (1, 1), (2, 1);
 ALTER TABLE u UPDATE v = 5 WHERE id SETTINGS mutations_sync = 2;
 ALTER TABLE u UPDATE v = 6 IN PARTITION 1 WHERE id SETTINGS mutations_sync = 2;
 SELECT * FROM u ORDER BY id;
+CREATE TABLE p (k UInt32, v UInt8) ENGINE = MergeTree ORDER BY k SETTINGS enable_block_number_column = 1, enable_block_offset_column = 1;
+INSERT INTO p VALUES (0, 1), (1, 1);
+ALTER TABLE p UPDATE v = 8 WHERE k SETTINGS alter_update_mode = 'lightweight';
+SELECT * FROM p ORDER BY k;

@@ -28,3 +28,15 @@ SELECT * FROM (SELECT toTypeName(CAST(tuple(k) AS Tuple(a UInt8))) AS v FROM o S
 SELECT * FROM (SELECT toDateTime(k) AS v FROM o SETTINGS cast_string_to_date_time_mode = 'best_effort_us');
 -- ours: of a part of the statement
 CREATE VIEW v AS SELECT toDateTime(concat('0', toString(k), '/02/2020')) AS v FROM o SETTINGS cast_string_to_date_time_mode = 'best_effort_us';
+-- ours: of a part of the statement
+SELECT * FROM (SELECT toUnixTimestamp(concat('0', toString(k), '/02/2020')) AS v FROM o SETTINGS cast_string_to_date_time_mode = 'best_effort_us');
+-- Calls that they do not change.
+SELECT * FROM (SELECT CAST(a AS DateTime) AS a, b FROM format(CSV, 'a String, b DateTime', '2020-01-01 00:00:00,01/02/2020') SETTINGS date_time_input_format = 'best_effort_us');
+SELECT * FROM (SELECT concat(toString(k), 'x') AS a, toTypeName((k, k)) AS b FROM o SETTINGS output_format_trim_fixed_string = 1, print_pretty_type_names = 0);
+-- Those of a materialized view hold.
+CREATE TABLE s (t String) ENGINE = Null;
+CREATE TABLE times (v DateTime) ENGINE = Memory;
+CREATE MATERIALIZED VIEW m TO times AS SELECT toDateTime(t) AS v FROM s;
+ALTER TABLE m MODIFY QUERY SELECT toDateTime(t) AS v FROM s SETTINGS cast_string_to_date_time_mode = 'best_effort_us';
+INSERT INTO s VALUES ('01/02/2020');
+SELECT * FROM times;
