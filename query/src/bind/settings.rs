@@ -101,7 +101,7 @@ fn of_texts(function: &str, args: &[Expr]) -> &'static [&'static [&'static str]]
         _ => {}
     }
     let casts = matches!(function, "CAST" | "_CAST") || function.starts_with("accurateCast");
-    let named = args.iter().skip(1).next_back().filter(|_| casts || function.starts_with("JSONExtract"));
+    let named = if casts { args.get(1) } else { args.last().filter(|_| function.starts_with("JSONExtract")) };
     let name = named.and_then(Expr::as_literal).and_then(Value::as_bytes);
     let Some(made) = name.and_then(|name| Type::parse(&String::from_utf8_lossy(name)).ok()) else { return &[] };
     if made.is_or_holds(|ty| matches!(ty.base(), Type::DateTime(_) | Type::DateTime64(..))) && reads() {

@@ -1,7 +1,7 @@
 //! CLEAR COLUMN among the other commands of an ALTER.
 //!
 //! Here it is done by rows, or by a new column in the definition. To ClickHouse it is a change of the definition either way: checked and
-//! done together with those that stand beside it. Invariant: no values go by an ALTER that ClickHouse refuses for a name.
+//! done together with those that stand beside it. Invariant: no values go by an ALTER that ClickHouse refuses for a column's name.
 
 use super::alter::of_rows;
 use super::alter_column::{meant, none_left, to_clear};

@@ -52,8 +52,8 @@ pub(super) fn drop_objects(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Resul
     }
     // Names mean what they did at the start: of `t, t` the second is not the stored table that the first has hidden.
     let mut own = BTreeSet::new();
-    let is_own = |name: &ast::TableName| name.database.is_none() && env.session.temporary(&name.name.value).is_some();
-    let names: Vec<_> = d.names.iter().filter(|name| !is_own(name) || own.insert(name.name.value.clone())).collect();
+    let is_new = |name: &&ast::TableName| !super::temporary::is_meant(env, name) || own.insert(name.name.value.clone());
+    let names: Vec<_> = d.names.iter().filter(is_new).collect();
     for name in names {
         match (d.kind, d.action) {
             (ObjectKind::Table | ObjectKind::View | ObjectKind::Dictionary, action) => {

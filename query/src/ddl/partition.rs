@@ -113,8 +113,7 @@ fn not_all() -> Error {
 }
 
 fn not_temporary(env: &QueryEnv, name: &ast::TableName) -> Result<()> {
-    let is_temporary = name.database.is_none() && env.session.temporary(&name.name.value).is_some();
-    super::columns::refuse(is_temporary, "a partition FROM a temporary table")
+    super::columns::refuse(super::temporary::is_meant(env, name), "a partition FROM a temporary table")
 }
 
 pub(super) fn command(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {

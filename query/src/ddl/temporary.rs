@@ -24,15 +24,19 @@ fn existing(env: &QueryEnv, name: &str) -> Result<TableRows> {
     env.session.temporary(name).ok_or_else(gone)
 }
 
+/// Whether a name means one of the session's tables.
+pub(super) fn is_meant(env: &QueryEnv, name: &ast::TableName) -> bool {
+    name.database.is_none() && env.session.temporary(&name.name.value).is_some()
+}
+
 /// Whether a statement changes only its session's tables, which `readonly` and `allow_ddl` do not guard; but under `readonly = 1` none is made.
 pub(crate) fn is_of_session(env: &QueryEnv, kind: &StatementKind) -> Result<bool> {
-    let is_own = |name: &ast::TableName| name.database.is_none() && env.session.temporary(&name.name.value).is_some();
     Ok(match kind {
         StatementKind::CreateTable(c) => c.temporary && env.settings.u64_or("readonly", 0)? != 1,
         StatementKind::CreateView(v) => v.temporary,
-        StatementKind::Alter(a) => a.temporary && a.name.database.is_none() || is_own(&a.name),
+        StatementKind::Alter(a) => a.temporary && a.name.database.is_none() || is_meant(env, &a.name),
         StatementKind::Drop(d) if matches!(d.kind, ObjectKind::Table | ObjectKind::View) => {
-            matches!(d.names.as_slice(), [name] if d.temporary || is_own(name))
+            matches!(d.names.as_slice(), [name] if d.temporary || is_meant(env, name))
         }
         _ => false,
     })

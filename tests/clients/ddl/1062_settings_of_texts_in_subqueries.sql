@@ -40,3 +40,5 @@ CREATE MATERIALIZED VIEW m TO times AS SELECT toDateTime(t) AS v FROM s;
 ALTER TABLE m MODIFY QUERY SELECT toDateTime(t) AS v FROM s SETTINGS cast_string_to_date_time_mode = 'best_effort_us';
 INSERT INTO s VALUES ('01/02/2020');
 SELECT * FROM times;
+-- ours: of a part of the statement
+SELECT * FROM (SELECT accurateCastOrDefault('2020-01-02T03:04:05+02:00', 'DateTime', toDateTime(5)) AS v SETTINGS cast_string_to_date_time_mode = 'basic');
