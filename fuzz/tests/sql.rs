@@ -50,6 +50,7 @@ fn seeds() -> Vec<Vec<u8>> {
         b"CREATE TABLE IF NOT EXISTS d.t (a UInt8 DEFAULT 1, b Array(Tuple(x String, y Map(String, UInt64))) CODEC(ZSTD(1)), INDEX i a TYPE minmax GRANULARITY 1) ENGINE = MergeTree() PARTITION BY toDate(a) ORDER BY (a, b) TTL toDateTime(a) + toIntervalDay(3) SETTINGS index_granularity = 8192".to_vec(),
         b"INSERT INTO d.t (a, b) SELECT 1, [('x', map('k', 2))] FROM numbers(10) SETTINGS max_threads = 1".to_vec(),
         b"EXPLAIN SELECT 1; SHOW TABLES FROM d; KILL QUERY WHERE query_id = 'x'; SET a = 1".to_vec(),
+        b"SELECT INTERVAL t.* FR M".to_vec(),
     ];
     for file in files {
         let text = std::fs::read(&file).unwrap();

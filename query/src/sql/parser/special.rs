@@ -122,10 +122,11 @@ impl Parser<'_> {
         }
         let copied = self.copied;
         let mut value = self.bare_expr()?;
-        if self.kw("AS") {
+        if takes_alias(&value) && self.kw("AS") {
             self.set_alias(&mut value)?;
             value = self.operators(value, prec::ANY, copied)?;
-        } else if !self.unit_at(0)
+        } else if takes_alias(&value)
+            && !self.unit_at(0)
             && let Some(alias) = self.implicit_alias()?
         {
             value.alias = Some(Box::new(alias));
