@@ -99,6 +99,7 @@ def test_full_disk(own, disk, capsys):
             break
     assert set(refusals) == {"logs", "sql"}, f"never refused: {refusals}"
     assert refusals["logs"][0] == 429, refusals
+    until(lambda: any("refused OTLP Logs" in line for line in server.log), what="a line in the log")
     assert b"Code: 243" in refusals["sql"][1], refusals
     assert server.process.poll() is None
 

@@ -1,4 +1,4 @@
-//! Lines of the node's log about requests that no retry alone will mend: their senders may show nobody what is wrong.
+//! Lines of the node's log about refused requests: their senders may show nobody what is wrong, and give up after some minutes of retries.
 
 use super::failure::Failure;
 use super::service::OtlpService;
@@ -35,10 +35,12 @@ impl OtlpService {
     /// Counts a refused request, and says in the log what is wrong with it.
     pub(super) fn refused(&self, signal: Signal, peer: Option<SocketAddr>, failure: &Failure) {
         self.inner.metrics.ended(signal, failure.outcome);
-        if !matches!(failure.outcome, Outcome::Malformed | Outcome::TooLarge | Outcome::Failed) {
-            return;
-        }
-        if let Some(passed) = self.inner.refusals.next(self.inner.clock.now().0) {
+        let refusals = match failure.outcome {
+            Outcome::Malformed | Outcome::TooLarge | Outcome::Failed => &self.inner.refusals,
+            Outcome::Overloaded => &self.inner.overloads,
+            Outcome::Stored | Outcome::Duplicate | Outcome::Unauthenticated => return,
+        };
+        if let Some(passed) = refusals.next(self.inner.clock.now().0) {
             let sender = peer.map_or_else(|| "an unknown sender".to_string(), |p| p.to_string());
             let more = if passed > 0 {
                 format!(" ({passed} more were refused since the last such line)")

@@ -67,6 +67,8 @@ pub(super) struct Inner {
     pub config: Config,
     pub metrics: Arc<IngestMetrics>,
     pub refusals: Refusals,
+    /// Apart, for they come by thousands and would leave no line for the others.
+    pub overloads: Refusals,
     decoders: Arc<Semaphore>,
     /// Held while dropped tables are made again.
     making: Mutex<()>,
@@ -117,6 +119,7 @@ impl OtlpService {
                 config,
                 metrics,
                 refusals: Refusals::default(),
+                overloads: Refusals::default(),
                 decoders,
                 making: Mutex::default(),
             }),
