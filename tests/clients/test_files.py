@@ -105,6 +105,18 @@ def test_a_text_of_bson_is_read_as_one_whatever_its_length(db):
     assert db.rows(r"SELECT * FROM format(BSONEachRow, 'x IPv6', '\x1d\0\0\0\x02x\0\x11\0\0\02001:db8::ff00:1\0\0')") == [["2001:db8::ff00:1"]]
 
 
+def test_the_insert_says_before_its_query_whether_a_file_is_emptied(db):
+    """As chDB 26.9 answers."""
+    file, setting = f"file('{db.database}/kept.tsv', 'TSV', 'x UInt8')", "SETTINGS engine_file_truncate_on_insert ="
+    db.query(f"INSERT INTO FUNCTION {file} VALUES (1)")
+    db.query(f"INSERT INTO FUNCTION {file} {setting} 0 SELECT 2 {setting} 1")
+    assert db.rows(f"SELECT x FROM {file} ORDER BY x") == [[1], [2]]
+    db.query(f"INSERT INTO FUNCTION {file} {setting} 1 SELECT 3 {setting} 0")
+    assert db.rows(f"SELECT x FROM {file}") == [[3]]
+    db.query(f"INSERT INTO FUNCTION {file} SELECT 4 {setting} 1")
+    assert db.rows(f"SELECT x FROM {file}") == [[4]]
+
+
 def test_a_pattern_reads_many_files(db):
     for number in range(3):
         db.query(f"INSERT INTO FUNCTION file('many_{number}.csv', 'CSV', 'x UInt8') VALUES ({number}), ({number + 10})", engine_file_truncate_on_insert=1)

@@ -28,6 +28,8 @@ impl Statement {
                     let written = std::iter::once(i.settings.as_slice()).chain(settings_of_each(q));
                     let is_shared = |change: &&SettingChange| {
                         change.is_set_mode()
+                            // Whether a file is emptied is for the INSERT to say, before its query.
+                            || change.name.starts_with("engine_file_")
                             || matches!(q, Query::Set(_)) && !matches!(&*change.name, "limit" | "offset")
                     };
                     clauses.extend(written.rev().flatten().filter(is_shared).map(std::slice::from_ref));
