@@ -41,15 +41,14 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     if !o.dry_run.is_empty() {
         can_run_dry(env, &table, o)?;
     }
-    // Of a Join table ClickHouse only packs the memory anew.
-    let packs = table.engine == Engine::Join;
-    let is_buffer =
-        super::inner_of(&*env.shared.catalog, &table).map_or(table.engine, |inner| inner.engine) == Engine::Buffer;
-    if is_buffer || packs && !(o.is_final || o.deduplicate || o.cleanup || o.partition.is_some()) {
+    let engine = super::inner_of(&*env.shared.catalog, &table).map_or(table.engine, |inner| inner.engine);
+    // ClickHouse only flushes a Buffer table, and packs the memory of a Join table anew.
+    let asks_more = o.is_final || o.deduplicate || o.cleanup || o.partition.is_some();
+    if matches!(engine, Engine::Buffer | Engine::Join) && !asks_more {
         return Ok(Outcome::Done);
     }
-    if !table.engine.is_merge_tree() && table.engine != Engine::MaterializedView {
-        let text = format!("Method optimize is not supported by storage {}", table.engine.name());
+    if !engine.is_merge_tree() && engine != Engine::MaterializedView {
+        let text = format!("Method optimize is not supported by storage {}", engine.name());
         return Err(Error::new(Code::NotImplemented, text));
     }
     let own = changeable(env, &table)?;
