@@ -124,6 +124,16 @@ def test_a_pattern_reads_many_files(db):
     assert db.one("SELECT sum(x) FROM file('many_*.csv', 'CSV', 'x UInt8')") == 36
 
 
+@pytest.mark.parametrize("pattern", ["*.csv", "?.csv", "{1,2}.csv"])
+def test_a_pattern_is_not_written(db, pattern):
+    def file(name):
+        return f"file('{db.database}/{name}', 'CSV', 'x UInt8')"
+    for number in (1, 2):
+        db.query(f"INSERT INTO FUNCTION {file(f'{number}.csv')} VALUES ({number})")
+    assert refused(db, f"INSERT INTO FUNCTION {file(pattern)} VALUES (9)", engine_file_truncate_on_insert=1) == 291
+    assert db.rows(f"SELECT x FROM {file('*')} ORDER BY x") == [[1], [2]]
+
+
 def test_patterns_as_people_write_them(db, server):
     """As chDB 26.9 answers."""
     top = db.database

@@ -6,7 +6,7 @@
 use crate::bind::NamedFile;
 use crate::ddl::turns::{self, Subject, Turn};
 use crate::engine::execute::with_binder;
-use crate::engine::files::{Files, compression_of};
+use crate::engine::files::{Files, compression_of, is_pattern};
 use crate::engine::{Block, FileFormat, RowsEncoder};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, InsertSource};
@@ -71,6 +71,11 @@ impl Drop for FileSink {
 impl FileSink {
     pub fn open(env: &Arc<QueryEnv>, f: &ast::FunctionCall, schema: &TableSchema) -> Result<FileSink> {
         let file = with_binder(env, |b| b.named_file(f))?;
+        // A file of that very name would leave those that it stands for as they are, and be read with them.
+        if is_pattern(&file.name) {
+            let text = format!("File {} is in readonly mode because of globs in its path", file.name);
+            return Err(Error::new(Code::DatabaseAccessDenied, text));
+        }
         let compression = file.compression_of(&file.name);
         let NamedFile { files, mut name, format, .. } = file;
         let Some(format) = format else {
