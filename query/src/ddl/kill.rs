@@ -129,8 +129,11 @@ fn texts(env: &Arc<QueryEnv>, columns: &str, table: &str, filter: &Expr) -> Resu
 fn mutations(env: &Arc<QueryEnv>, k: &Kill) -> Result<Outcome> {
     let names = ["database", "table", "mutation_id", "command"];
     let mut rows = texts(env, &names.join(", "), "mutations", &k.filter)?;
-    if !k.test && !rows.is_empty() && readonly(env, "KILL query").is_err() {
-        return Err(Error::new(Code::AccessDenied, "Not allowed to kill mutation in readonly mode"));
+    // It takes the right to make one.
+    let may = readonly(env, "KILL query").is_ok() && env.settings.bool_or("allow_ddl", true)?;
+    if !k.test && !rows.is_empty() && !may {
+        let text = "Not allowed to kill mutation in readonly mode, or under allow_ddl = 0";
+        return Err(Error::new(Code::AccessDenied, text));
     }
     let tenant = env.session.tenant.tenant;
     for row in &mut rows {
