@@ -9,6 +9,7 @@ use super::columns::refuse;
 use super::ttl;
 use crate::exec::QueryEnv;
 use crate::sql::ast::AlterCommand;
+use crate::sql::rewrite::is_within;
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::{Code, Error, Result};
 use std::sync::Arc;
@@ -88,7 +89,7 @@ fn needed(command: &AlterCommand) -> Option<&str> {
 
 /// The commands of an ALTER, each with whether it changes rows. 48 where one that clears rows would part a change of the definition.
 pub(super) fn by_kind<'c>(
-    env: &QueryEnv,
+    env: &Arc<QueryEnv>,
     table: &Arc<TableSchema>,
     commands: &'c [AlterCommand],
 ) -> Result<Vec<(bool, &'c AlterCommand)>> {
@@ -97,13 +98,37 @@ pub(super) fn by_kind<'c>(
         let AlterCommand::ClearColumn { column, .. } = command else { return false };
         detaches || is_cleared_by_rows(env, table, &column.value)
     };
-    let all: Vec<(bool, &AlterCommand)> = commands.iter().map(|c| (of_rows(c) || clears_rows(c), c)).collect();
+    let mut all: Vec<(bool, &AlterCommand)> = Vec::with_capacity(commands.len());
+    for command in commands {
+        let by_rows = match command {
+            AlterCommand::ClearColumn { if_exists: true, column, partition }
+                if is_never_there(table, commands, &column.value) =>
+            {
+                // Its partition may be miswritten all the same.
+                super::mutate::all_meant(env, table, partition)?;
+                false
+            }
+            _ => of_rows(command) || clears_rows(command),
+        };
+        all.push((by_rows, command));
+    }
     for together in all.split(|&(by_rows, c)| by_rows && !clears(c)) {
         let by_rows = together.iter().any(|&(by_rows, _)| by_rows);
         let what = "CLEAR COLUMN that writes rows anew, beside changes of the definition (say it alone),";
         refuse(by_rows && !together.iter().all(|&(_, c)| clears(c) || is_of_no_column(c)), what)?;
     }
     Ok(all)
+}
+
+/// Whether the table has no column of a name, and no command may give it one.
+fn is_never_there(t: &TableSchema, commands: &[AlterCommand], name: &str) -> bool {
+    let is_akin = |own: &str| is_within(own, name) || is_within(name, own);
+    let gives = |command: &AlterCommand| match command {
+        AlterCommand::AddColumn { column, .. } => is_akin(&column.name.value),
+        AlterCommand::RenameColumn { to, .. } => is_akin(&to.value),
+        _ => false,
+    };
+    meant(t, name).is_empty() && !commands.iter().any(gives)
 }
 
 fn is_of_no_column(command: &AlterCommand) -> bool {
