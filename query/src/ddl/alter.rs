@@ -407,7 +407,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
         RemoveTtl => (t.ttl, t.ttl_text, t.earlier_ttls) = (None, String::new(), Vec::new()),
         ModifySetting { settings: changes } => {
             let merge_tree = t.engine.is_merge_tree();
-            let given = if merge_tree { settings(changes)? } else { super::engine::own_settings(t.engine, changes)? };
+            let given = if merge_tree { settings(changes)? } else { super::engine::own_settings(t, changes)? };
             with_settings(t, |t| {
                 super::table_settings::modify(&mut t.settings, &mut t.written_settings, given, changes)
             })?;

@@ -322,7 +322,7 @@ fn described(env: &Arc<QueryEnv>, c: &ast::CreateTable, database: &str) -> Resul
         if made_by.engine == Engine::Join {
             super::engine::join_keys(&made_by.own, &columns)?;
         }
-        schema.settings = super::engine::own_settings(made_by.engine, &s.settings)?;
+        schema.settings = super::engine::own_settings(&schema, &s.settings)?;
     }
     super::table_settings::note_written(&mut schema.written_settings, &schema.settings, &c.storage.settings);
     // Rows that OTLP brings lack the columns that only this table has: they have their defaults.

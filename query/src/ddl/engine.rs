@@ -413,8 +413,23 @@ pub(super) fn join_keys(args: &[ast::Expr], columns: &[ColumnDef]) -> Result<()>
     Err(Error::new(Code::NoSuchColumnInTable, format!("Key column ({key}) does not exist in table declaration.")))
 }
 
+/// Whether ClickHouse may read other rows of a File table than it was given, where a setting is not 0.
+fn changes_rows_of_file(table: &TableSchema, setting: &str) -> bool {
+    let format = table.engine_arguments.as_deref().unwrap_or_default().to_ascii_lowercase();
+    let is_of = |words: &[&str]| words.iter().any(|word| format.contains(*word));
+    match setting {
+        "input_format_csv_skip_first_lines" => is_of(&["csv"]),
+        "input_format_tsv_skip_first_lines" => is_of(&["tsv", "tabseparated", "raw"]),
+        "output_format_float_precision" => {
+            !is_of(&["arrow", "avro", "bson", "msgpack", "native", "orc", "parquet", "rowbinary"])
+        }
+        _ => false,
+    }
+}
+
 /// Settings that tables of other engines have, each with its values.
-pub(super) fn own_settings(engine: Engine, changes: &[ast::SettingChange]) -> Result<Vec<(String, String)>> {
+pub(super) fn own_settings(table: &TableSchema, changes: &[ast::SettingChange]) -> Result<Vec<(String, String)>> {
+    let engine = table.engine;
     let known: &[&str] = match engine {
         Engine::Join => &["disk", "join_any_take_last_row", "join_use_nulls", "persistent"],
         Engine::Set => &["disk", "persistent"],
@@ -439,9 +454,7 @@ pub(super) fn own_settings(engine: Engine, changes: &[ast::SettingChange]) -> Re
                         .map(|()| (s.name.clone(), value))
                 }
                 // The rows of a File table are in the store: they are not written as a text and read again.
-                name if value != "0"
-                    && (name.ends_with("_skip_first_lines") || name == "output_format_float_precision") =>
-                {
+                name if value != "0" && changes_rows_of_file(table, name) => {
                     Err(Error::unsupported(format!("setting {name} of engine {}", engine.name())))
                 }
                 _ => Ok((s.name.clone(), value)),
