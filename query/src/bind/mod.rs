@@ -119,6 +119,7 @@ pub(crate) use literal::literal_type;
 pub(crate) use marks::joins_array;
 pub(crate) use parameter::with_parameters;
 pub(crate) use scope::Scope;
+pub(crate) use settings::is_setting_of_texts;
 pub use shards::tables_of_merge;
 pub(crate) use shards::{inside_regexp, pattern_of};
 pub(crate) use star::regex;

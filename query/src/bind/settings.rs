@@ -81,6 +81,11 @@ const OF_WRITING: &[&str] = &[
 
 const OF_TYPE_NAMES: &[&str] = &["print_pretty_type_names"];
 
+/// Whether a setting is one of these.
+pub(crate) fn is_setting_of_texts(name: &str) -> bool {
+    [OF_BOOLS, OF_TIMES, OF_INNER_TIMES, OF_WRITING, OF_TYPE_NAMES].iter().any(|names| names.contains(&name))
+}
+
 /// Which of these a call may look at.
 fn of_texts(function: &str, args: &[Expr]) -> &'static [&'static [&'static str]] {
     let holds = |is: fn(&Type) -> bool| args.first().is_some_and(|e| e.ty.is_or_holds(is));

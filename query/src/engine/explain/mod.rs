@@ -82,12 +82,24 @@ pub fn explain_text(env: &Arc<QueryEnv>, text: &str) -> Result<Block> {
     let options = crate::sql::ParseOptions { identifiers: Some(&env.parameters), ..Default::default() };
     let statement = crate::sql::parse_statement(text.as_bytes(), options)?;
     match statement.kind {
-        StatementKind::Explain(e) => match explain(env, &e)? {
+        StatementKind::Explain(e) => match explain(&with_own_texts(env, &e)?, &e)? {
             Outcome::Block(block) => Ok(block),
             _ => Err(Error::new(Code::LogicalError, "EXPLAIN without lines")),
         },
         _ => Err(Error::new(Code::BadArguments, "Table function viewExplain takes an EXPLAIN")),
     }
+}
+
+/// To the query of an EXPLAIN that is a subquery its settings of texts are the statement's: no other query's calls go by them.
+fn with_own_texts(env: &Arc<QueryEnv>, e: &Explain) -> Result<Arc<QueryEnv>> {
+    let all = e.statement.setting_clauses().into_iter().flatten();
+    let changes: Vec<_> = all.filter(|s| crate::bind::is_setting_of_texts(&s.name)).cloned().collect();
+    if changes.is_empty() {
+        return Ok(Arc::clone(env));
+    }
+    let mut own = env.again();
+    own.change_settings(&changes)?;
+    Ok(Arc::new(own))
 }
 
 /// Whether plans are shown in their former way, unless EXPLAIN says otherwise.
