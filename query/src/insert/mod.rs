@@ -22,6 +22,7 @@ mod temporary;
 mod uncast;
 mod values;
 mod views;
+mod widths;
 mod write;
 
 pub(crate) use arrival::{OFFSET_BITS, arrive_after, arriving};

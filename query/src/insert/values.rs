@@ -77,6 +77,8 @@ struct Fields {
     context: EvalContext,
     /// `input_format_values_interpret_expressions`
     converts_texts: bool,
+    /// `input_format_values_deduce_templates_of_expressions`
+    has_templates: bool,
     scalars: Scalars,
 }
 
@@ -84,8 +86,9 @@ impl ValuesInput {
     /// For the rows of an INSERT.
     pub(crate) fn new(env: &Arc<QueryEnv>, columns: &[(String, Type)]) -> Result<ValuesInput> {
         let converts_texts = env.settings.bool_or("input_format_values_interpret_expressions", true)?;
-        let context = EvalContext::clone(&env.context);
-        let fields = Fields { env: Some(Arc::clone(env)), context, converts_texts, scalars: Scalars::default() };
+        let has_templates = env.settings.bool_or("input_format_values_deduce_templates_of_expressions", true)?;
+        let (context, scalars) = (EvalContext::clone(&env.context), Scalars::default());
+        let fields = Fields { env: Some(Arc::clone(env)), context, converts_texts, has_templates, scalars };
         Ok(Self::of(fields, columns, env.settings.bool_or("input_format_defaults_for_omitted_fields", true)?))
     }
 
@@ -94,7 +97,8 @@ impl ValuesInput {
         let (time_zone, formats) =
             (options.zone.name().into(), Arc::new(TextOptions { dates_alone: false, ..options.clone() }));
         let context = EvalContext { time_zone, formats, ..crate::expr::empty_context() };
-        Self::of(Fields { env: None, context, converts_texts: true, scalars: Scalars::default() }, columns, by_table)
+        let scalars = Scalars::default();
+        Self::of(Fields { env: None, context, converts_texts: true, has_templates: false, scalars }, columns, by_table)
     }
 
     fn of(fields: Fields, columns: &[(String, Type)], by_table: bool) -> ValuesInput {
@@ -272,7 +276,15 @@ impl Fields {
                 let is_uncast = super::uncast::has_no_template(&e);
                 // Each by itself: equal calls of a random function have a value each.
                 let mut bind = |e: &ast::Expr| with_binder(env, |binder| binder.field(e, &mut self.scalars));
-                let value = match bind(&e) {
+                let as_template = match super::widths::widened(&e).filter(|_| !is_uncast && self.has_templates) {
+                    // Where that fails ClickHouse too takes the expression as it is.
+                    Some(wide) => {
+                        let fits = |own: Expr| cast(own.clone(), &target.ty, &self.context).map(|_| own);
+                        tried(bind(&wide).and_then(fits))?
+                    }
+                    None => None,
+                };
+                let value = match as_template.map_or_else(|| bind(&e), Ok) {
                     Err(mixed) if mixed.code == Code::NoCommonType => bind(&item_by_item(*e, &target.ty).ok_or(mixed)?),
                     bound => bound,
                 }?;

@@ -244,7 +244,7 @@ pub const SETTINGS: &[Setting] = &[
     row("input_format_tsv_empty_as_default", Bool, "Bool", "0", Works, "Treat empty fields in TSV input as default values"),
     row("input_format_tsv_skip_first_lines", UInt, "UInt64", "0", Works, "Skip specified number of lines at the beginning of data in TSV format"),
     row("input_format_values_accurate_types_of_literals", Bool, "Bool", "1", DefaultOnly, "For Values format: when parsing and interpreting expressions using template, check actual type of literal to avoid possible overflow and pre"),
-    row("input_format_values_deduce_templates_of_expressions", Bool, "Bool", "1", Accepted, "For Values format: if the field could not be parsed by streaming parser, run SQL parser, deduce template of the SQL expression, try to parse"),
+    row("input_format_values_deduce_templates_of_expressions", Bool, "Bool", "1", Works, "For Values format: if the field could not be parsed by streaming parser, run SQL parser, deduce template of the SQL expression, try to parse"),
     row("input_format_values_interpret_expressions", Bool, "Bool", "1", Works, "For Values format: if the field could not be parsed by streaming parser, run SQL parser and try to interpret it as SQL expression"),
     row("input_format_with_names_use_header", Bool, "Bool", "1", Works, "Enables or disables checking the column order when inserting data"),
     row("input_format_with_types_use_header", Bool, "Bool", "1", Works, "Controls whether format parser should check if data types from the input data match data types from the target table"),

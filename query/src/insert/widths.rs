@@ -1,0 +1,77 @@
+//! Whole numbers in the expressions of VALUES have 64 bits in ClickHouse, so that one template fits all rows: `bitShiftLeft(1, 10)` is
+//! 1024 there, and 0 in a SELECT.
+//!
+//! Invariant: an expression stays as it is unless it calls a function whose value may depend on that.
+
+use crate::bind::literal_type;
+use crate::sql::ast::{self, ExprKind, Literal};
+use crate::sql::{rewrite, walk};
+use olly_types::Type;
+
+/// The expression as its template has it. None where its value is the same.
+pub(super) fn widened(e: &ast::Expr) -> Option<ast::Expr> {
+    if !has(e, sees_widths) || has(e, fits_no_template) {
+        return None;
+    }
+    let mut wide = e.clone();
+    widen(&mut wide);
+    Some(wide)
+}
+
+fn has(e: &ast::Expr, is_such: fn(&ExprKind) -> bool) -> bool {
+    let mut found = is_such(&e.kind);
+    walk::for_each_child(e, &mut |child| found = found || has(child, is_such));
+    found
+}
+
+/// A call that reads the bytes of numbers, or may overflow a narrow one. A bitmap has to get the type of its column.
+fn sees_widths(kind: &ExprKind) -> bool {
+    const FAMILIES: [&str; 9] = ["bit", "byteswap", "ceil", "floor", "intdiv", "reinterpret", "round", "trunc", "xxh"];
+    let ExprKind::Function(call) = kind else { return false };
+    let name = call.name.to_ascii_lowercase();
+    FAMILIES.iter().any(|family| name.starts_with(family)) && !name.starts_with("bitmap")
+        || name.contains("hash")
+        || matches!(name.as_str(), "bin" | "farmfingerprint64" | "halfmd5" | "hex")
+}
+
+/// A literal that ClickHouse cannot read by a template. It computes the expression as a SELECT does then.
+fn fits_no_template(kind: &ExprKind) -> bool {
+    match kind {
+        ExprKind::Literal(Literal::Array(items)) => items.iter().any(|l| matches!(l, Literal::Array(_))),
+        ExprKind::Literal(Literal::Tuple(items)) => {
+            let texts = items.iter().filter(|l| matches!(l, Literal::String(_))).count();
+            (1..items.len()).contains(&texts) || items.iter().any(|l| matches!(l, Literal::Tuple(_)))
+        }
+        _ => false,
+    }
+}
+
+fn widen(e: &mut ast::Expr) {
+    match &e.kind {
+        ExprKind::Literal(value) => {
+            let Some(ty) = wider_type(value) else { return };
+            let name = Literal::String(ty.to_string().into_bytes());
+            let args = [value.clone(), name].map(|l| ast::Expr::bare(ExprKind::Literal(l)));
+            e.kind = ExprKind::Function(Box::new(ast::FunctionCall::new("CAST", args.into())));
+        }
+        // Templates do not look into them.
+        ExprKind::Lambda(_) => {}
+        _ => rewrite::for_each_child(e, &mut widen),
+    }
+}
+
+/// That of a number, and of an array or a tuple with numbers.
+fn wider_type(value: &Literal) -> Option<Type> {
+    let wide = |ty: &Type| match ty.base() {
+        own if own.is_signed_integer() => Type::Int64.nullable_like(ty),
+        own if own.is_unsigned_integer() && *own != Type::Bool => Type::UInt64.nullable_like(ty),
+        _ => ty.clone(),
+    };
+    let own = literal_type(value).ok()?;
+    let wider = match &own {
+        Type::Array(item) => Type::array(wide(item)),
+        Type::Tuple(elements) => Type::tuple(elements.iter().map(|(_, ty)| wide(ty))),
+        single => wide(single),
+    };
+    (wider != own).then_some(wider)
+}
