@@ -2,6 +2,7 @@
 
 use super::catalog::{own_parts, schemas, stored_parts, with_rows};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
+use olly_query::ddl::subcolumns;
 use olly_query::engine::{Came, ShownPart, SystemContext, default_codec, partition_id_of, time_column};
 use olly_query::insert::partitions_of;
 use olly_query::sql::without_secrets;
@@ -35,7 +36,7 @@ pub(super) const TABLES: &[Table] = &[
                  database table engine disk_name column type column_position default_kind default_expression \
                  serialization_kind bytes_on_disk data_compressed_bytes data_uncompressed_bytes modification_time marks \
                  column_bytes_on_disk column_data_compressed_bytes column_data_uncompressed_bytes \
-                 min_date max_date min_time max_time refcount",
+                 min_date max_date min_time max_time refcount subcolumns.names subcolumns.types",
         rows: parts_columns,
     },
 ];
@@ -367,6 +368,7 @@ fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> 
             for (i, c) in t.declared_stored().enumerate() {
                 let (stored, memory) = (sizes.sum_in(&t, c, &places), sizes.sum_in(&t, c, &[None]));
                 let (bytes, uncompressed) = (p.place.bytes(stored.0, memory.0), p.place.bytes(stored.1, memory.1));
+                let subcolumns = subcolumns("", &c.ty);
                 out.push(vec![
                     p.partition.clone(),
                     s(&p.name),
@@ -401,6 +403,8 @@ fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> 
                     time(times.0),
                     time(times.1),
                     u(1u64),
+                    Value::Array(subcolumns.iter().map(|(name, _)| s(name.get(1..).unwrap_or_default())).collect()),
+                    Value::Array(subcolumns.iter().map(|(_, ty)| s(ty.to_string())).collect()),
                 ]);
             }
         }

@@ -78,7 +78,7 @@ pub use projection::{projection_keys, projection_text};
 pub(crate) use readers::{identifies_rows, in_key, inputs, inputs_beside, reads_column, without_alias_columns};
 pub use readers::{key_reads, reads, reads_whole};
 pub use show::default_text;
-pub(crate) use subcolumns::subcolumns;
+pub use subcolumns::subcolumns;
 pub(crate) use temporary::is_of_session;
 pub use text::{create_database_text, create_table_text, engine_full, index_list, shown_keys};
 pub(crate) use ttl::{

@@ -46,7 +46,7 @@ pub(super) fn described(env: &QueryEnv, names: &[&str], columns: Vec<(Type, Vec<
 }
 
 /// Name and type of each part of a column, the parts of parts included.
-pub(crate) fn subcolumns(name: &str, ty: &Type) -> Vec<(String, Type)> {
+pub fn subcolumns(name: &str, ty: &Type) -> Vec<(String, Type)> {
     let mut out = Vec::new();
     parts(name, ty, 0, &|t| t, &mut out);
     out
