@@ -61,6 +61,17 @@ def test_rows_of_views_are_written_rows(db):
     assert logged(db, "written_rows", "INSERT INTO t SELECT number FROM numbers(10)") == [0, 15]
 
 
+def test_an_insert_reads_its_own_rows_and_has_the_written_ones_as_its_result(db):
+    db.query("CREATE TABLE t (n UInt64) ORDER BY n")
+    counts = "read_rows, written_rows, result_rows, result_bytes = written_bytes"
+    assert logged(db, counts, "INSERT INTO t VALUES (1), (2), (3)", max_rows_to_read=1) == [0, 3, 3, 3, 1]
+    assert logged(db, counts, "INSERT INTO t FORMAT TSV", "1\n2\n") == [0, 2, 2, 2, 1]
+    assert logged(db, counts, "INSERT INTO t SELECT number FROM numbers(10) WHERE number % 2 = 0") == [0, 10, 5, 5, 1]
+    db.query("INSERT INTO t VALUES (1), (2)")
+    summary = json.loads(db.headers["x-clickhouse-summary"])
+    assert (summary["read_rows"], summary["result_rows"]) == ("2", "2")
+
+
 def test_a_search_that_finds_nothing_has_read_bytes(db):
     db.query("CREATE TABLE t ORDER BY k AS SELECT number AS k, number + 10 AS n, repeat('x', 100) AS s FROM numbers(50000)")
     for condition in ("s = 'y'", "n = 7"):

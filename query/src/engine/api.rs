@@ -515,6 +515,9 @@ impl Finish {
         if let Some(mut record) = self.record.take() {
             record.duration_ns = (self.shared.clock.uptime() - self.uptime).max(0) as u64;
             record.peak_memory = self.memory.peak();
+            if error.is_none() {
+                record.counters.writes_are_result();
+            }
             record.error = error;
             self.shared.log.record(record);
         }

@@ -104,6 +104,11 @@ impl QueryCounters {
             n.fetch_add(rows, Ordering::Relaxed);
         });
     }
+    /// As in ClickHouse, what a statement has written is its result once it has succeeded.
+    pub(super) fn writes_are_result(&self) {
+        self.result_rows.fetch_max(self.written_rows.load(Ordering::Relaxed), Ordering::Relaxed);
+        self.result_bytes.fetch_max(self.written_bytes.load(Ordering::Relaxed), Ordering::Relaxed);
+    }
     /// Remembers a table that the query reads or writes.
     pub fn uses(&self, database: &str, table: &str) {
         let mut tables = self.tables.lock();

@@ -509,6 +509,10 @@ impl BlockSink for TableSink {
     async fn finish(&mut self) -> Result<(u64, u64)> {
         self.flush().await?;
         self.writer.end()?;
-        Ok(self.writer.written())
+        // ClickHouse counts the rows that came with a statement as read. No limit does.
+        let ((rows, bytes), counters) = (self.writer.written(), &self.writer.env.counters);
+        counters.read_rows.fetch_add(rows, Ordering::Relaxed);
+        counters.read_bytes.fetch_add(bytes, Ordering::Relaxed);
+        Ok((rows, bytes))
     }
 }
