@@ -155,10 +155,11 @@ fn only_definition(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[Al
     Ok(())
 }
 
-/// Whether ClickHouse takes the files of an index or a projection out of its parts.
+/// Whether ClickHouse takes the files of an index, a projection or statistics out of its parts.
 fn drops_files(command: &AlterCommand) -> bool {
     use AlterCommand::*;
     matches!(command, ClearIndex { .. } | ClearProjection { .. } | DropIndex { .. } | DropProjection { .. })
+        || matches!(command, Statistics(s) if matches!(s.verb, "CLEAR" | "DROP"))
 }
 
 fn has_new_ttl(commands: &[&AlterCommand], before: &TableSchema, after: &TableSchema) -> bool {
@@ -280,13 +281,14 @@ fn define(env: &Arc<QueryEnv>, found: &TableSchema, commands: &[&AlterCommand]) 
 }
 
 /// Tells `system.parts` and `system.mutations` of the commands that have changed these columns, and of those for which
-/// ClickHouse goes through the files of indexes and projections, whether there are any or not.
+/// ClickHouse goes through the files of indexes, projections and statistics, whether there are any or not.
 fn list_mutation(env: &QueryEnv, table: &TableSchema, commands: &[&AlterCommand], changed: &[&ColumnDef]) {
     let shown = |command: &AlterCommand| {
         let name = match command {
             AlterCommand::DropColumn { column, .. } | AlterCommand::ClearColumn { column, .. } => &column.value,
             AlterCommand::RenameColumn { from, .. } => &from.value,
             AlterCommand::ModifyColumn { column, .. } if column.data_type.is_some() => &column.name.value,
+            AlterCommand::Statistics(s) if s.verb == "MATERIALIZE" => return Some(format_alter_command(command)),
             _ => return drops_files(command).then(|| format_alter_command(command)),
         };
         // All columns of a Nested go by its name.

@@ -1,0 +1,12 @@
+CREATE TABLE t (k Int8, x Int8 STATISTICS(tdigest)) ENGINE = MergeTree ORDER BY k;
+INSERT INTO t VALUES (1, 1);
+SET mutations_sync = 1;
+ALTER TABLE t MATERIALIZE STATISTICS x SETTINGS allow_non_metadata_alters = 0;
+ALTER TABLE t MATERIALIZE STATISTICS ALL;
+ALTER TABLE t CLEAR STATISTICS x SETTINGS allow_non_metadata_alters = 0;
+ALTER TABLE t CLEAR STATISTICS x;
+ALTER TABLE t MODIFY STATISTICS x TYPE uniq;
+ALTER TABLE t DROP STATISTICS x;
+ALTER TABLE t ADD STATISTICS x TYPE uniq;
+SELECT mutation_id, command, is_done FROM system.mutations WHERE database = currentDatabase() ORDER BY mutation_id;
+SELECT _part, * FROM t;
