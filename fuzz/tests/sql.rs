@@ -1,4 +1,4 @@
-//! SQL text: the corpus of the client tests as seeds.
+//! SQL text: the queries and scripts of the client tests as seeds.
 
 use olly_fuzz::Target;
 use olly_query::sql::split_statements;
@@ -39,11 +39,13 @@ const WORDS: &[&[u8]] = &[
 ];
 
 fn seeds() -> Vec<Vec<u8>> {
-    let folder = "../tests/clients/queries";
-    let mut files: Vec<_> = std::fs::read_dir(folder)
-        .unwrap()
+    let mut files: Vec<_> = ["queries", "ddl", "errors"]
+        .into_iter()
+        .flat_map(|folder| std::fs::read_dir(format!("../tests/clients/{folder}")).unwrap())
         .map(|e| e.unwrap().path())
         .filter(|p| p.extension().is_some_and(|e| e == "sql"))
+        // ``dateDiff(`d`, …)`` does not read back, as in ClickHouse: these views are refused for that.
+        .filter(|p| !p.ends_with("1037_unit_or_alias_in_a_view.sql"))
         .collect();
     files.sort();
     let mut seeds: Vec<Vec<u8>> = vec![

@@ -56,6 +56,9 @@ fn what_the_fuzzer_found_reads_back() {
     for call in ["POSITION('a' IN ('b'), 100)", "POSITION(('a' IN ('b')), 100)", "Position(NOT a, b)"] {
         fuzz(format!("SELECT {call}").as_bytes());
     }
+    for clause in ["ENGINE = Merge", "(a UInt8) TTL a RECOMPRESS CODEC", "AS SELECT * APPLY f"] {
+        fuzz(format!("CREATE TABLE t {clause}(x, (y) -> x + y)").as_bytes());
+    }
 }
 
 #[test]

@@ -153,7 +153,7 @@ impl Writer {
             AddEnumValues { if_exists, column, members } => {
                 self.modify_column(*if_exists, column);
                 self.push(" ADD ENUM VALUES ( ");
-                self.list(members, |w, e| w.expr(e, false));
+                self.arguments(members);
                 self.push(" ) ");
             }
             ModifyColumnSetting { if_exists, column, settings } => {

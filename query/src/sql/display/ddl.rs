@@ -55,7 +55,7 @@ impl Writer {
         write_ident(&mut self.out, &e.name);
         if let Some(args) = e.args.as_ref().filter(|a| !a.is_empty()) {
             self.push("(");
-            self.list(args, |w, a| w.expr(a, false));
+            self.arguments(args);
             self.push(")");
         }
     }
@@ -249,7 +249,7 @@ impl Writer {
         for (word, list) in [(" CODEC(", &c.codec), (" STATISTICS(", &c.statistics)] {
             if let Some(list) = list {
                 self.push(word);
-                self.list(list, |w, e| w.expr(e, false));
+                self.arguments(list);
                 self.push(")");
             }
         }
@@ -341,7 +341,7 @@ impl Writer {
             write_ident(&mut self.out, &t.name);
             if i.is_called {
                 self.push("(");
-                self.list(&t.args, |w, e| w.expr(e, false));
+                self.arguments(&t.args);
                 self.push(")");
             }
         }
@@ -436,7 +436,7 @@ impl Writer {
                 }
                 TtlAction::Recompress(codecs) => {
                     w.push(" RECOMPRESS CODEC(");
-                    w.list(codecs, |w, e| w.bare(e));
+                    w.arguments(codecs);
                     w.push(")");
                 }
                 TtlAction::GroupBy { keys, set } => {

@@ -126,6 +126,13 @@ impl Writer {
         self.list(list, |w, e| w.expr(e, false));
     }
 
+    /// What stands between the parentheses of a call, an engine or a codec.
+    pub(super) fn arguments(&mut self, list: &[Expr]) {
+        let mut first = true;
+        // A name before a lambda without parentheses would be a parameter of it.
+        self.list(list, |w, e| w.expr(e, !std::mem::take(&mut first) && matches!(e.kind, ExprKind::Lambda(_))));
+    }
+
     fn lambda(&mut self, l: &Lambda) {
         if let Some(form) = l.as_call {
             let is_bare = form.is_operator() && l.params.len() > 1;
@@ -193,7 +200,7 @@ impl Writer {
                     w.ident(name);
                     if let Some(p) = parameters {
                         w.push("(");
-                        w.exprs(p);
+                        w.arguments(p);
                         w.push(")");
                     }
                 }),
@@ -346,14 +353,13 @@ impl Writer {
         }
         if let Some(p) = &f.parameters {
             self.push("(");
-            self.exprs(p);
+            self.arguments(p);
             self.push(")");
         }
         self.push("(");
-        let (around, mut first) = (self.among_arguments, true);
+        let around = self.among_arguments;
         self.among_arguments |= f.args.len() > 1 || f.name.eq_ignore_ascii_case("position");
-        // A name before a lambda without parentheses would be a parameter of it.
-        self.list(&f.args, |w, e| w.expr(e, !std::mem::take(&mut first) && matches!(e.kind, ExprKind::Lambda(_))));
+        self.arguments(&f.args);
         self.among_arguments = around;
         if !f.settings.is_empty() {
             self.push(if f.args.is_empty() { "SETTINGS " } else { ", SETTINGS " });
