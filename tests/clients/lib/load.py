@@ -17,6 +17,8 @@ from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTrace
 SERVICE = "loaded"
 TABLES = {"logs": ("default.otel_logs", "Body"), "traces": ("default.otel_traces", "SpanName"), "metrics": ("default.otel_metrics_gauge", "Attributes['id']"),
           "sql": ("load.t", "id")}
+# Ids in one query of a check. A fast machine takes in millions, whose set does not fit a small budget beside memtables and merges.
+COUNTED_AT_ONCE = 500_000
 
 
 def _resource(request_part):
@@ -197,8 +199,10 @@ class Load:
         for kind, (table, column) in TABLES.items():
             if kind not in self.kinds:
                 continue
-            where = "" if kind == "sql" else f" WHERE ServiceName = '{SERVICE}'"
-            found, distinct = client.rows(f"SELECT count(), uniqExact({column}) FROM {table}{where}")[0]
+            own = "" if kind == "sql" else f"ServiceName = '{SERVICE}' AND "
+            shares = 1 + self.acked[kind] // COUNTED_AT_ONCE
+            counts = [client.rows(f"SELECT count(), uniqExact({column}) FROM {table} WHERE {own}cityHash64({column}) % {shares} = {share}")[0] for share in range(shares)]
+            found, distinct = map(sum, zip(*counts))
             assert (found, distinct) == (self.acked[kind], self.acked[kind]), (
                 f"{kind}: {self.acked[kind]} rows acknowledged, {found} found, {distinct} of them distinct")
         client.close()
