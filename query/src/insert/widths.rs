@@ -31,7 +31,8 @@ fn sees_widths(kind: &ExprKind) -> bool {
     let name = call.name.to_ascii_lowercase();
     FAMILIES.iter().any(|family| name.starts_with(family)) && !name.starts_with("bitmap")
         || name.contains("hash")
-        || matches!(name.as_str(), "bin" | "farmfingerprint64" | "halfmd5" | "hex")
+        || name.starts_with("fromunixtimestamp")
+        || matches!(name.as_str(), "bin" | "farmfingerprint64" | "from_unixtime" | "halfmd5" | "hex" | "negate")
 }
 
 /// A literal that ClickHouse cannot read by a template. It computes the expression as a SELECT does then.
