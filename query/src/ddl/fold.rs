@@ -19,6 +19,22 @@ fn name(e: &ast::Expr) -> Result<Arc<str>> {
     }
 }
 
+/// 42 for an engine with arguments and none of the clauses by which ClickHouse tells today's syntax from its first one. To take the
+/// empty key, as is done beside one of them, would fold all rows into one.
+pub(super) fn key_is_not_forgotten(c: &ast::CreateTable) -> Result<()> {
+    let s = &c.storage;
+    let has_arguments = s.engine.as_ref().and_then(|e| e.args.as_ref()).is_some_and(|args| !args.is_empty());
+    let has_key = [&s.order_by, &s.primary_key, &s.partition_by, &s.sample_by].iter().any(|key| key.is_some());
+    let has_element = c.elements.as_ref().is_some_and(|e| {
+        e.primary_key.is_some() || e.marked_key().is_some() || !e.indexes.is_empty() || !e.projections.is_empty()
+    });
+    if !has_arguments || has_key || has_element || !s.settings.is_empty() {
+        return Ok(());
+    }
+    let text = "ORDER BY or PRIMARY KEY clause is missing: name the key by which rows are folded";
+    Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text))
+}
+
 struct Arguments<'a> {
     engine: &'static str,
     columns: &'a [ColumnDef],

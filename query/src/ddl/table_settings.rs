@@ -118,9 +118,7 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
             return Err(Error::new(Code::UnknownSetting, text));
         };
         if s.alone && known.type_name != "Bool" {
-            let (name, ty) = (known.name, known.type_name);
-            let text = format!("Setting '{name}' has type {ty}, so it cannot be set without a value");
-            return Err(Error::new(Code::TypeMismatch, text));
+            return Err(crate::settings::without_value(known.name, known.type_name));
         }
         let mut value = match &s.value {
             ast::SettingValue::Literal(ast::Literal::Bool(b)) => b.to_string(),

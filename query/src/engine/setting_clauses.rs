@@ -13,6 +13,9 @@ pub fn apply_settings(
     parameters: &HashMap<String, String>,
 ) -> Result<()> {
     for change in changes {
+        if let Some(ty) = change.lacks_value() {
+            return Err(crate::settings::without_value(&change.name, ty));
+        }
         match &change.value {
             ast::SettingValue::Default => settings.reset(&change.name)?,
             ast::SettingValue::Literal(l) if crate::settings::is_own(&change.name) => {

@@ -122,6 +122,12 @@ pub fn find(name: &str) -> Option<&'static Setting> {
     NAMES.get_or_init(|| all().iter().map(|s| (s.name, s)).collect()).get(name).copied()
 }
 
+/// 53: the name of a setting of that type stands alone, as only that of a Bool may.
+pub(crate) fn without_value(name: &str, ty: &str) -> Error {
+    let text = format!("Setting '{name}' has type {ty}, so it cannot be set without a value. Write '{name} = <value>'");
+    Error::new(Code::TypeMismatch, text)
+}
+
 /// The name under which a setting is kept: of an alias, that of the setting which it stands for.
 pub fn kept_name(name: &str) -> &str {
     find(name).map(|s| s.alias_for).filter(|other| !other.is_empty()).unwrap_or(name)

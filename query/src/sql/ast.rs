@@ -314,6 +314,11 @@ impl SettingChange {
     pub fn is_set_mode(&self) -> bool {
         self.name.ends_with("_default_mode")
     }
+    /// The type of a query's setting that stands alone although it is no Bool.
+    pub fn lacks_value(&self) -> Option<&'static str> {
+        let known = self.alone.then(|| crate::settings::find(&self.name))??;
+        Some(known.type_name).filter(|ty| *ty != "Bool")
+    }
 }
 
 #[derive(Debug, Clone, PartialEq)]

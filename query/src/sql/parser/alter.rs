@@ -369,6 +369,9 @@ impl Parser<'_> {
             if standard && !self.at_column_property() {
                 self.expect_kw("TYPE")?;
             }
+            if self.ends_at(0) || self.at(TokenKind::Comma) {
+                return self.expected("data type, or a property of the column");
+            }
             let column = self.column_rest(column, start)?;
             if column.nullable.is_some() && column.data_type.is_none() {
                 return self.expected("data type before NULL or NOT NULL");

@@ -127,7 +127,9 @@ impl Parser<'_> {
     pub(super) fn settings_list(&mut self) -> Parsed<Vec<SettingChange>> {
         let mut all = self.comma_list(|p| p.setting())?;
         if self.options.stored {
-            // Earlier builds took any value for a setting that they did not read.
+            // Earlier builds took a name alone for 1, whatever its type.
+            all.iter_mut().filter(|s| s.lacks_value().is_some()).for_each(|s| s.alone = false);
+            // They took any value for a setting that they did not read.
             all.retain(|s| {
                 let words = crate::settings::find(&s.name).and_then(|known| Enumeration::of(known.type_name));
                 words.is_none_or(|words| match &s.value {

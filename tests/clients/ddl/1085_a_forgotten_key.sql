@@ -1,0 +1,23 @@
+-- With the empty key all rows would be folded into one.
+CREATE TABLE a (k UInt8, v Int8) ENGINE = ReplacingMergeTree(v);
+CREATE TABLE a (k UInt8, v Int8) ENGINE = SummingMergeTree(v);
+CREATE TABLE a (k UInt8, v Int8) ENGINE = CollapsingMergeTree(v);
+CREATE TABLE a (k UInt8, v Int8) ENGINE = VersionedCollapsingMergeTree(v, k);
+CREATE TABLE a (k UInt8, v Int8) ENGINE = ReplicatedReplacingMergeTree('/forgotten', 'one');
+CREATE TABLE a (k UInt8, v Int8, d Date) ENGINE = ReplacingMergeTree(v) TTL d COMMENT 'a';
+CREATE TABLE a (k UInt8, v Int8) ENGINE = ReplacingMergeTree(v) SETTINGS max_threads = 1;
+CREATE TABLE unsorted (k UInt8, v Int8) ENGINE = Memory;
+CREATE TABLE a AS unsorted ENGINE = ReplacingMergeTree(v);
+CREATE TABLE a ENGINE = ReplacingMergeTree(v) AS SELECT * FROM unsorted;
+CREATE MATERIALIZED VIEW a ENGINE = ReplacingMergeTree(v) AS SELECT * FROM unsorted;
+EXISTS a;
+CREATE TABLE b (k UInt8, v Int8) ENGINE = ReplacingMergeTree();
+CREATE TABLE c (k UInt8, v Int8) ENGINE = ReplacingMergeTree(v) PARTITION BY k;
+CREATE TABLE d (k UInt8, v Int8) ENGINE = ReplacingMergeTree(v) SETTINGS index_granularity = 100;
+CREATE TABLE e (k UInt8, v Int8, INDEX i v TYPE minmax) ENGINE = ReplacingMergeTree(v);
+CREATE TABLE f (k UInt8 PRIMARY KEY, v Int8) ENGINE = ReplacingMergeTree(v);
+CREATE TABLE g (k UInt8, v Int8, PRIMARY KEY k) ENGINE = ReplacingMergeTree(v);
+CREATE TABLE h (k UInt8, v Int8) ENGINE = ReplacingMergeTree(v) ORDER BY ();
+CREATE TABLE i AS h;
+CREATE TABLE j AS f ENGINE = SummingMergeTree(v);
+SELECT name, sorting_key FROM system.tables WHERE database = currentDatabase() ORDER BY name;
