@@ -309,6 +309,7 @@ impl<'a> Columns<'a> {
         if self.renamed.contains(name) {
             return Err(renamed_and_modified(name));
         }
+        super::fold::keeps_marks(t, column)?;
         self.modified.push(name.clone());
         let had_default = self.table.column_named(name).is_some_and(|c| c.default.is_some());
         if column.default.is_some() || column.data_type.is_some() && had_default {

@@ -275,6 +275,15 @@ pub(super) fn keeps_values(t: &TableSchema, name: &str) -> Result<()> {
     forbidden("DROP", role(t, name), name)
 }
 
+/// Refuses the sign a TTL or a default, and `is_deleted` unless its type is said too, as ClickHouse does. Rows would vanish as their
+/// sign expires, and deleted ones come back.
+pub(super) fn keeps_marks(t: &TableSchema, column: &ast::ColumnDef) -> Result<()> {
+    let name = &column.name.value;
+    let is_kept = |role: &&str| *role == "sign" || *role == "is_deleted" && column.data_type.is_none();
+    let gives_values = column.ttl.is_some() || column.default.is_some();
+    forbidden("the TTL or the default of", role(t, name).filter(|role| gives_values && is_kept(role)), name)
+}
+
 /// Refuses a type for such a column in which other rows would be chosen.
 pub(super) fn keeps_order(t: &TableSchema, column: &ColumnDef, to: &Type) -> Result<()> {
     let Some(role) = role(t, &column.name) else { return Ok(()) };
