@@ -276,7 +276,7 @@ impl Fields {
                 let is_uncast = !self.has_templates || super::uncast::has_no_template(&e);
                 // Each by itself: equal calls of a random function have a value each.
                 let mut bind = |e: &ast::Expr| with_binder(env, |binder| binder.field(e, &mut self.scalars));
-                let as_template = match super::widths::widened(&e).filter(|_| !is_uncast) {
+                let as_template = match super::widths::widened(env, &e).filter(|_| !is_uncast) {
                     // Where that fails ClickHouse too takes the expression as it is.
                     Some(wide) => {
                         let fits = |own: Expr| cast(own.clone(), &target.ty, &self.context).map(|_| own);

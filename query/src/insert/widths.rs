@@ -4,13 +4,14 @@
 //! Invariant: an expression stays as it is unless it calls a function whose value may depend on that.
 
 use crate::bind::literal_type;
+use crate::exec::QueryEnv;
 use crate::sql::ast::{self, ExprKind, Literal};
 use crate::sql::{rewrite, walk};
 use olly_types::Type;
 
 /// The expression as its template has it. None where its value is the same.
-pub(super) fn widened(e: &ast::Expr) -> Option<ast::Expr> {
-    if !has(e, sees_widths) || has(e, fits_no_template) {
+pub(super) fn widened(env: &QueryEnv, e: &ast::Expr) -> Option<ast::Expr> {
+    if !has(e, &sees_widths) || has(e, &|kind| fits_no_template(env, kind)) {
         return None;
     }
     let mut wide = e.clone();
@@ -18,7 +19,7 @@ pub(super) fn widened(e: &ast::Expr) -> Option<ast::Expr> {
     Some(wide)
 }
 
-fn has(e: &ast::Expr, is_such: fn(&ExprKind) -> bool) -> bool {
+fn has(e: &ast::Expr, is_such: &dyn Fn(&ExprKind) -> bool) -> bool {
     let mut found = is_such(&e.kind);
     walk::for_each_child(e, &mut |child| found = found || has(child, is_such));
     found
@@ -35,9 +36,15 @@ fn sees_widths(kind: &ExprKind) -> bool {
         || matches!(name.as_str(), "bin" | "farmfingerprint64" | "from_unixtime" | "halfmd5" | "hex" | "negate")
 }
 
-/// A literal that ClickHouse cannot read by a template. It computes the expression as a SELECT does then.
-fn fits_no_template(kind: &ExprKind) -> bool {
+/// A literal or a call that ClickHouse cannot read by a template. It computes the expression as a SELECT does then.
+fn fits_no_template(env: &QueryEnv, kind: &ExprKind) -> bool {
     match kind {
+        // BETWEEN has its literals twice, `trim` wants a constant, and templates know no functions of users.
+        ExprKind::Function(call) => {
+            matches!(call.form, ast::CallForm::Rewritten)
+                || call.name.starts_with("trim") && call.args.len() == 2
+                || env.shared.catalog.function(&call.name).is_some()
+        }
         ExprKind::Literal(Literal::Array(items)) => items.iter().any(|l| matches!(l, Literal::Array(_))),
         ExprKind::Literal(Literal::Tuple(items)) => {
             let texts = items.iter().filter(|l| matches!(l, Literal::String(_))).count();
