@@ -16,7 +16,7 @@ pub(super) fn widened(env: &QueryEnv, e: &ast::Expr) -> Option<ast::Expr> {
     }
     let mut wide = e.clone();
     widen(&mut wide);
-    Some(wide)
+    (wide != *e).then_some(wide)
 }
 
 fn has(e: &ast::Expr, is_such: &dyn Fn(&ExprKind) -> bool) -> bool {
@@ -30,6 +30,11 @@ fn sees_widths(kind: &ExprKind) -> bool {
     const FAMILIES: [&str; 9] = ["bit", "byteswap", "ceil", "floor", "intdiv", "reinterpret", "round", "trunc", "xxh"];
     let ExprKind::Function(call) = kind else { return false };
     let name = call.name.to_ascii_lowercase();
+    // The usual `round(1.25, 1)`: with its CAST a row takes three times as long.
+    let is_of_float = call.args.first().is_some_and(|e| matches!(e.kind, ExprKind::Literal(Literal::Float(_))));
+    if is_of_float && matches!(name.as_str(), "ceil" | "floor" | "round" | "trunc" | "truncate") {
+        return false;
+    }
     FAMILIES.iter().any(|family| name.starts_with(family)) && !name.starts_with("bitmap")
         || name.contains("hash")
         || name.starts_with("fromunixtimestamp")
