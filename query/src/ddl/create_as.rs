@@ -56,6 +56,9 @@ pub(super) fn copied(env: &Arc<QueryEnv>, c: &ast::CreateTable, other: &TableSch
     let s = &mut c.storage;
     // Beside an engine of its own it gets the keys, but not the TTL.
     let keeps_ttl = s.engine.is_none() && s.ttl.is_empty();
+    // Nor an empty key, by which that engine may fold all rows into one.
+    let keeps_engine = s.engine.is_none();
+    let is_given = |key: &ast::Expr| keeps_engine || !super::keys::parts(key).is_empty();
     // A temporary table takes no engine over: it has that of `default_temporary_table_engine`.
     if s.engine.is_none() && !c.temporary {
         s.engine = own.storage.engine;
@@ -73,9 +76,9 @@ pub(super) fn copied(env: &Arc<QueryEnv>, c: &ast::CreateTable, other: &TableSch
     c.elements = Some(elements);
     if merge_tree && other.engine.is_merge_tree() {
         if s.order_by.is_none() {
-            (s.order_by, s.descending) = (own.storage.order_by, own.storage.descending);
+            (s.order_by, s.descending) = (own.storage.order_by.filter(is_given), own.storage.descending);
         }
-        s.primary_key = s.primary_key.take().or(own.storage.primary_key);
+        s.primary_key = s.primary_key.take().or(own.storage.primary_key.filter(is_given));
         s.partition_by = s.partition_by.take().or(own.storage.partition_by);
         s.sample_by = s.sample_by.take().or(own.storage.sample_by);
         if keeps_ttl {

@@ -1,0 +1,13 @@
+-- A table without a key gives none to a copy of another engine, whose rows would all be folded into one.
+CREATE TABLE t (k UInt8, v UInt8) ENGINE = MergeTree ORDER BY tuple();
+CREATE TABLE a AS t ENGINE = ReplacingMergeTree(v);
+CREATE TABLE p (k UInt8, v UInt8) ENGINE = MergeTree PRIMARY KEY tuple();
+CREATE TABLE a AS p ENGINE = SummingMergeTree(v);
+EXISTS a;
+CREATE TABLE b AS t ENGINE = ReplacingMergeTree(v) ORDER BY tuple();
+CREATE TABLE c AS t ENGINE = ReplacingMergeTree(v) PRIMARY KEY k;
+CREATE TABLE d AS t ENGINE = MergeTree;
+CREATE TABLE e AS b;
+CREATE TABLE f AS p ENGINE = MergeTree;
+CREATE TABLE g AS p ENGINE = ReplacingMergeTree(v) ORDER BY k;
+SELECT name, sorting_key, primary_key FROM system.tables WHERE database = currentDatabase() ORDER BY name;
