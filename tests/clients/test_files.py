@@ -129,7 +129,7 @@ def test_a_pattern_is_not_written(db, pattern):
     def file(name):
         return f"file('{db.database}/{name}', 'CSV', 'x UInt8')"
     for number in (1, 2):
-        db.query(f"INSERT INTO FUNCTION {file(f'{number}.csv')} VALUES ({number})")
+        db.query(f"INSERT INTO FUNCTION {file(f'{number}.csv')} VALUES ({number})", engine_file_truncate_on_insert=1)
     assert refused(db, f"INSERT INTO FUNCTION {file(pattern)} VALUES (9)", engine_file_truncate_on_insert=1) == 291
     assert db.rows(f"SELECT x FROM {file('*')} ORDER BY x") == [[1], [2]]
 

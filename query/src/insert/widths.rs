@@ -11,7 +11,7 @@ use olly_types::Type;
 
 /// The expression as its template has it. None where its value is the same.
 pub(super) fn widened(env: &QueryEnv, e: &ast::Expr) -> Option<ast::Expr> {
-    if !has(e, &sees_widths) || has(e, &|kind| fits_no_template(env, kind)) {
+    if !has(e, &|e| sees_widths(&e.kind)) || has(e, &|e| e.alias.is_some() || fits_no_template(env, &e.kind)) {
         return None;
     }
     let mut wide = e.clone();
@@ -19,8 +19,8 @@ pub(super) fn widened(env: &QueryEnv, e: &ast::Expr) -> Option<ast::Expr> {
     (wide != *e).then_some(wide)
 }
 
-fn has(e: &ast::Expr, is_such: &dyn Fn(&ExprKind) -> bool) -> bool {
-    let mut found = is_such(&e.kind);
+fn has(e: &ast::Expr, is_such: &dyn Fn(&ast::Expr) -> bool) -> bool {
+    let mut found = is_such(e);
     walk::for_each_child(e, &mut |child| found = found || has(child, is_such));
     found
 }
@@ -38,7 +38,7 @@ fn sees_widths(kind: &ExprKind) -> bool {
     FAMILIES.iter().any(|family| name.starts_with(family)) && !name.starts_with("bitmap")
         || name.contains("hash")
         || name.starts_with("fromunixtimestamp")
-        || matches!(name.as_str(), "bin" | "farmfingerprint64" | "from_unixtime" | "halfmd5" | "hex" | "negate")
+        || matches!(name.as_str(), "bin" | "farmfingerprint64" | "from_unixtime" | "halfmd5" | "hex")
 }
 
 /// A literal or a call that ClickHouse cannot read by a template. It computes the expression as a SELECT does then.
