@@ -278,6 +278,15 @@ def test_a_time_does_not_wrap_where_another_cannot_be_widened(db, other):
     assert db.query("SELECT count() FROM t") == "1\n"
 
 
+def test_cleanup_keeps_a_row_that_is_neither_deleted_nor_there(db):
+    """ClickHouse keeps it too, by refusing the merge (117)."""
+    db.query("CREATE TABLE t (k UInt8, v UInt8, gone UInt8) ENGINE = ReplacingMergeTree(v, gone) ORDER BY k SETTINGS allow_experimental_replacing_merge_with_cleanup = 1")
+    db.query("INSERT INTO t VALUES (1, 1, 0), (2, 1, 0), (3, 1, 1)")
+    db.query("ALTER TABLE t UPDATE gone = 2 WHERE k = 1")
+    db.query("OPTIMIZE TABLE t FINAL CLEANUP")
+    assert db.query("SELECT k FROM t ORDER BY k").split() == ["1", "2"]
+
+
 def test_a_column_called_interval_is_one_in_stored_texts_too(db):
     db.query("CREATE TABLE t (`interval` Int32, d Int32, x Int32 DEFAULT `interval` * d) ENGINE = Memory")
     db.query("CREATE VIEW v AS SELECT x, `interval` * d FROM t")

@@ -263,9 +263,17 @@ pub(super) fn random_table(
 pub(super) fn cloned<'c>(env: &QueryEnv, c: &'c ast::CreateTable) -> Result<Option<&'c ast::TableName>> {
     let ast::CreateSource::Table { name, clone: true } = &c.source else { return Ok(None) };
     refuse(c.temporary, "a temporary table CLONE AS another")?;
-    if !copied_from(env, name)?.engine.is_merge_tree() {
+    let other = copied_from(env, name)?;
+    if !other.engine.is_merge_tree() {
         let text = "Only support CLONE AS from tables of the MergeTree family.";
         return Err(Error::new(Code::SupportIsDisabled, text));
+    }
+    // An engine of its own gets no empty key (see [`copied`]), and no other one fits the rows.
+    let has_engine = c.storage.engine.as_ref().is_some_and(|e| e.name.ends_with("MergeTree"));
+    if has_engine && c.storage.order_by.is_none() && other.sort_key.is_empty() {
+        let text =
+            "Tables have different ordering: beside an engine, a clone of a table without a key needs ORDER BY ()";
+        return Err(Error::new(Code::BadArguments, text));
     }
     Ok(Some(name))
 }

@@ -299,8 +299,8 @@ fn clean_up(env: &Arc<QueryEnv>, table: &TableSchema, partition: &Meant, last: &
     let (mut changes, schema, _) = folded(env, table, partition, None, Some(last))?;
     let mut done = changes.fewer() == 0;
     if let Some(column) = schema.fold.as_ref().and_then(|f| f.deleted.as_deref()).filter(|_| done) {
-        let name = quoted_ident(column);
-        let is_marked = expression_of(&name)?;
+        // An UPDATE or a clone may have brought other values. ClickHouse merges no part with one, and so keeps its row.
+        let is_marked = expression_of(&format!("{} = 1", quoted_ident(column)))?;
         let marked = with_binder(env, |b| {
             b.unhidden(|| b.changed(&schema, &partition.values, &is_marked, &[], Readers::Follow))
         })?;
