@@ -59,6 +59,7 @@ fn what_the_fuzzer_found_reads_back() {
     for clause in ["ENGINE = Merge", "(a UInt8) TTL a RECOMPRESS CODEC", "AS SELECT * APPLY f"] {
         fuzz(format!("CREATE TABLE t {clause}(x, (y) -> x + y)").as_bytes());
     }
+    fuzz(b"ALTER TABLE t MODIFY COLUMN s SETTINGS mutations_sync = 1");
 }
 
 #[test]

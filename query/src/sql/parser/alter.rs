@@ -369,7 +369,8 @@ impl Parser<'_> {
             if standard && !self.at_column_property() {
                 self.expect_kw("TYPE")?;
             }
-            if self.ends_at(0) || self.at(TokenKind::Comma) {
+            // ClickHouse takes the name alone before SETTINGS, and that command is written in parentheses.
+            if (self.ends_at(0) || self.at(TokenKind::Comma)) && !self.at(TokenKind::RParen) {
                 return self.expected("data type, or a property of the column");
             }
             let column = self.column_rest(column, start)?;
