@@ -13,9 +13,9 @@ START = [f"CREATE DATABASE {DATABASE}", f"USE {DATABASE}"]
 FORMAT = "TabSeparatedWithNamesAndTypes"
 
 
-def of_chdb(path, run):
+def of_chdb(path, run, timeout=None):
     """chDB's answers to the statements, with its store at `path`: each (text, None) or (None, error's text)."""
-    done = subprocess.run([sys.executable, "-m", __name__], input=pickle.dumps((path, run)), stdout=subprocess.PIPE, check=True,
+    done = subprocess.run([sys.executable, "-m", __name__], input=pickle.dumps((path, run)), stdout=subprocess.PIPE, check=True, timeout=timeout,
                           cwd=pathlib.Path(__file__).resolve().parent.parent)
     return pickle.loads(done.stdout)
 
