@@ -134,6 +134,19 @@ def test_a_pattern_is_not_written(db, pattern):
     assert db.rows(f"SELECT x FROM {file('*')} ORDER BY x") == [[1], [2]]
 
 
+@pytest.mark.parametrize("name", ["logs.zip::a.csv", "*.tar.gz :: *.csv"])
+def test_a_file_in_an_archive_is_neither_taken_for_none_nor_written_beside_it(db, name):
+    for sql in (f"SELECT * FROM file('{name}', CSV, 'n UInt8')", f"INSERT INTO FUNCTION file('{name}', CSV, 'n UInt8') SELECT 1"):
+        assert refused(db, sql) == 48
+
+
+@pytest.mark.parametrize("name, allowed", [("colons::a.csv", 1), ("colons.zip::a.csv", 0)])
+def test_other_names_may_have_two_colons(db, name, allowed):
+    file = f"file('{db.database}/{name}', CSV, 'n UInt8')"
+    db.query(f"INSERT INTO FUNCTION {file} SELECT 1", allow_archive_path_syntax=allowed)
+    assert db.rows(f"SELECT * FROM {file}", allow_archive_path_syntax=allowed) == [[1]]
+
+
 def test_patterns_as_people_write_them(db, server):
     """As chDB 26.9 answers."""
     top = db.database

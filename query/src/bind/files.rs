@@ -1,7 +1,7 @@
 //! `file('name')`: rows of files of the server.
 
 use super::{Binder, Source};
-use crate::engine::files::{Files, is_pattern, matching, told_by};
+use crate::engine::files::{Files, is_in_archive, is_pattern, matching, told_by};
 use crate::engine::{Block, Given, SystemContext, Used};
 use crate::expr::{Expr, eval, repeat};
 use crate::func::Column;
@@ -55,6 +55,10 @@ impl Binder<'_> {
         let [name, more @ ..] = given.as_slice() else { return Err(signature()) };
         if more.len() > 3 {
             return Err(signature());
+        }
+        // As a pattern of plain files it would find none, and the answer have no rows.
+        if is_in_archive(name) && self.settings().bool_or("allow_archive_path_syntax", true)? {
+            return Err(Error::unsupported(format!("a file in an archive ({name})")));
         }
         let own = |i: usize| more.get(i).filter(|text| !text.eq_ignore_ascii_case("auto"));
         let format = own(0).cloned().or(told_by(name).0.map(str::to_string));

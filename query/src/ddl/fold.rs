@@ -28,7 +28,8 @@ pub(super) fn key_is_not_forgotten(c: &ast::CreateTable) -> Result<()> {
     let has_element = c.elements.as_ref().is_some_and(|e| {
         e.primary_key.is_some() || e.marked_key().is_some() || !e.indexes.is_empty() || !e.projections.is_empty()
     });
-    if !has_arguments || has_key || has_element || !s.settings.is_empty() {
+    let has_setting = s.settings.iter().any(|s| !matches!(s.value, ast::SettingValue::Default));
+    if !has_arguments || has_key || has_element || has_setting {
         return Ok(());
     }
     let text = "ORDER BY or PRIMARY KEY clause is missing: name the key by which rows are folded";

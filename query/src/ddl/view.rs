@@ -482,6 +482,7 @@ fn inner_table(env: &Arc<QueryEnv>, v: &ast::CreateView, view: &TableSchema) -> 
         storage: v.storage.clone(),
         comment: None,
     };
+    let table = super::old_syntax::with_clauses(&env, &table)?;
     let (schema, _) = definition(&env, &super::function::inlined_table(&env, &table)?, &view.database)?;
     super::engine::check_idle_arguments(&env, &table, &schema)?;
     Ok(schema)

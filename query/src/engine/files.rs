@@ -63,6 +63,16 @@ pub fn is_pattern(name: &str) -> bool {
     name.contains(['*', '?', '{'])
 }
 
+/// Whether a name is `archive :: file`, as ClickHouse tells it: by the ending of the first, or by a wildcard in it.
+pub fn is_in_archive(name: &str) -> bool {
+    const ENDINGS: [&str; 11] =
+        [".zip", ".zipx", ".7z", ".tar", ".tar.gz", ".tgz", ".tar.zst", ".tzst", ".tar.xz", ".tar.bz2", ".tar.lzma"];
+    let Some((archive, file)) = name.split_once("::") else { return false };
+    let archive = archive.trim_end_matches(' ');
+    let is_archive = is_pattern(archive) || ENDINGS.iter().any(|ending| archive.ends_with(ending));
+    is_archive && !file.trim_start_matches(' ').is_empty()
+}
+
 /// Files that a pattern means, by name; `*` and `?` stay within a folder, `**` goes into all below.
 pub fn matching(files: &dyn Files, pattern: &str, cancel: &CancelToken) -> Result<Vec<String>> {
     let mut found = BTreeSet::new();

@@ -21,6 +21,7 @@ pub const SETTINGS: &[Setting] = &[
     row("additional_result_filter", Text, "String", "", Works, "An additional filter expression to apply to the result of SELECT query"),
     row("additional_table_filters", Text, "Map", "{}", Works, "An additional filter expression that is applied after reading"),
     row("aggregate_functions_null_for_empty", Bool, "Bool", "0", Works, "Enables or disables rewriting all aggregate functions in a query, adding -OrNull suffix to them"),
+    row("allow_archive_path_syntax", Bool, "Bool", "1", Works, "A path with :: names a file in an archive, which is refused; else it is a name like others"),
     row("allow_correlated_subqueries", Bool, "Bool", "1", Works, "A subquery may read columns of the query around it"),
     row("allow_ddl", Bool, "Bool", "1", Works, "If it is set to true, then a user is allowed to executed DDL queries"),
     row("allow_deprecated_error_prone_window_functions", Bool, "Bool", "0", Works, "Allow usage of deprecated error prone window functions (neighbor, runningAccumulate, runningDifferenceStartingWithFirstValue, runningDifference)"),

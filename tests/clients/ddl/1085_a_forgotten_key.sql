@@ -6,6 +6,7 @@ CREATE TABLE a (k UInt8, v Int8) ENGINE = VersionedCollapsingMergeTree(v, k);
 CREATE TABLE a (k UInt8, v Int8) ENGINE = ReplicatedReplacingMergeTree('/forgotten', 'one');
 CREATE TABLE a (k UInt8, v Int8, d Date) ENGINE = ReplacingMergeTree(v) TTL d COMMENT 'a';
 CREATE TABLE a (k UInt8, v Int8) ENGINE = ReplacingMergeTree(v) SETTINGS max_threads = 1;
+CREATE TABLE a (k UInt8, v Int8) ENGINE = ReplacingMergeTree(v) SETTINGS index_granularity = DEFAULT;
 CREATE TABLE unsorted (k UInt8, v Int8) ENGINE = Memory;
 CREATE TABLE a AS unsorted ENGINE = ReplacingMergeTree(v);
 CREATE TABLE a ENGINE = ReplacingMergeTree(v) AS SELECT * FROM unsorted;
