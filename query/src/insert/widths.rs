@@ -38,7 +38,7 @@ fn sees_widths(kind: &ExprKind) -> bool {
     FAMILIES.iter().any(|family| name.starts_with(family)) && !name.starts_with("bitmap")
         || name.contains("hash")
         || name.starts_with("fromunixtimestamp")
-        || matches!(name.as_str(), "bin" | "farmfingerprint64" | "from_unixtime" | "halfmd5" | "hex")
+        || matches!(name.as_str(), "bin" | "farmfingerprint64" | "from_unixtime" | "halfmd5" | "hex" | "modulolegacy")
 }
 
 /// A literal or a call that ClickHouse cannot read by a template. It computes the expression as a SELECT does then.
@@ -50,8 +50,17 @@ fn fits_no_template(env: &QueryEnv, kind: &ExprKind) -> bool {
                 || call.name.starts_with("trim") && call.args.len() == 2
                 || env.shared.catalog.function(&call.name).is_some()
         }
-        ExprKind::Literal(Literal::Array(items)) => items.iter().any(|l| matches!(l, Literal::Array(_))),
-        ExprKind::Literal(Literal::Tuple(items)) => {
+        ExprKind::Literal(value) => is_irregular(value),
+        _ => false,
+    }
+}
+
+/// Whether a literal has an array of arrays, or a tuple without NULL that has tuples, or texts beside numbers.
+fn is_irregular(value: &Literal) -> bool {
+    match value {
+        Literal::Array(items) | Literal::Tuple(items) if is_call(value) => items.iter().any(is_irregular),
+        Literal::Array(items) => items.iter().any(|l| matches!(l, Literal::Array(_))),
+        Literal::Tuple(items) if !items.contains(&Literal::Null) => {
             let texts = items.iter().filter(|l| matches!(l, Literal::String(_))).count();
             (1..items.len()).contains(&texts) || items.iter().any(|l| matches!(l, Literal::Tuple(_)))
         }
@@ -59,31 +68,48 @@ fn fits_no_template(env: &QueryEnv, kind: &ExprKind) -> bool {
     }
 }
 
+/// What has both arrays and tuples is no literal to ClickHouse, but a call of `array` or `tuple`.
+fn is_call(value: &Literal) -> bool {
+    match value {
+        Literal::Array(items) => items.iter().any(|l| matches!(l, Literal::Tuple(_)) || is_call(l)),
+        Literal::Tuple(items) => items.iter().any(|l| matches!(l, Literal::Array(_)) || is_call(l)),
+        _ => false,
+    }
+}
+
 fn widen(e: &mut ast::Expr) {
     match &e.kind {
+        ExprKind::Literal(value @ (Literal::Array(items) | Literal::Tuple(items))) if is_call(value) => {
+            let name = if matches!(value, Literal::Array(_)) { "array" } else { "tuple" };
+            let args = items.iter().map(|l| ast::Expr::bare(ExprKind::Literal(l.clone()))).collect();
+            e.kind = ExprKind::Function(Box::new(ast::FunctionCall::new(name, args)));
+            rewrite::for_each_child(e, &mut widen);
+        }
+        // Templates do not look into these.
+        ExprKind::Lambda(_) => {}
+        ExprKind::Literal(Literal::Tuple(items)) if items.contains(&Literal::Null) => {}
         ExprKind::Literal(value) => {
             let Some(ty) = wider_type(value) else { return };
             let name = Literal::String(ty.to_string().into_bytes());
             let args = [value.clone(), name].map(|l| ast::Expr::bare(ExprKind::Literal(l)));
             e.kind = ExprKind::Function(Box::new(ast::FunctionCall::new("CAST", args.into())));
         }
-        // Templates do not look into them.
-        ExprKind::Lambda(_) => {}
         _ => rewrite::for_each_child(e, &mut widen),
     }
 }
 
-/// That of a number, and of an array or a tuple with numbers.
+/// That of a number, and of an array or a tuple with numbers or Bools.
 fn wider_type(value: &Literal) -> Option<Type> {
     let wide = |ty: &Type| match ty.base() {
         own if own.is_signed_integer() => Type::Int64.nullable_like(ty),
-        own if own.is_unsigned_integer() && *own != Type::Bool => Type::UInt64.nullable_like(ty),
+        own if own.is_unsigned_integer() => Type::UInt64.nullable_like(ty),
         _ => ty.clone(),
     };
     let own = literal_type(value).ok()?;
     let wider = match &own {
         Type::Array(item) => Type::array(wide(item)),
         Type::Tuple(elements) => Type::tuple(elements.iter().map(|(_, ty)| wide(ty))),
+        Type::Bool => return None,
         single => wide(single),
     };
     (wider != own).then_some(wider)
