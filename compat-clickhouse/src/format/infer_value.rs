@@ -94,7 +94,7 @@ fn bare(text: &[u8], o: &FormatOptions) -> What {
     if let [b'\'', inner @ .., b'\''] = text {
         return word(inner, o);
     }
-    let Some(text) = std::str::from_utf8(text).ok().filter(|t| t.trim().len() == t.len()) else { return What::String };
+    let Ok(text) = std::str::from_utf8(text) else { return What::String };
     let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
     match text {
         "true" | "false" => What::Bool,
@@ -111,7 +111,7 @@ pub(super) fn text(text: &[u8], quoted: bool, by: Fields, o: &FormatOptions) -> 
     let trimmed = text.trim_ascii();
     // Blanks are part of a field of TabSeparated, and no number is read beside them.
     let padded = !csv && trimmed.len() < text.len();
-    if trimmed.is_empty() && !quoted && !padded {
+    if text.is_empty() && !quoted {
         return What::Nothing.into();
     }
     if !quoted && text == if csv { &o.csv_null } else { &o.tsv_null } {
