@@ -109,8 +109,10 @@ fn bare(text: &[u8], o: &FormatOptions) -> What {
 pub(super) fn text(text: &[u8], quoted: bool, by: Fields, o: &FormatOptions) -> Guess {
     let csv = by == Fields::Csv;
     let trimmed = text.trim_ascii();
-    // Blanks are part of a field of TabSeparated, and no number is read beside them.
-    let padded = !csv && trimmed.len() < text.len();
+    // Blanks are part of a field of TabSeparated, and no number is read beside them. Those before one ClickHouse overlooks until it
+    // reads the field.
+    let own = if o.infer.is_lenient { text } else { text.trim_ascii_start() };
+    let padded = !csv && trimmed.len() < own.len();
     if text.is_empty() && !quoted {
         return What::Nothing.into();
     }
@@ -123,11 +125,14 @@ pub(super) fn text(text: &[u8], quoted: bool, by: Fields, o: &FormatOptions) -> 
     if csv && !quoted {
         return bare(text, o).into();
     }
+    if !o.infer.is_lenient && own.eq_ignore_ascii_case(b"null") {
+        return Guess::null();
+    }
     if (!quoted || o.infer.csv_numbers)
         && let Some(found) = std::str::from_utf8(trimmed).ok().and_then(|t| simple(t, o))
     {
         // Zeros before a whole number would be lost: it is a code.
-        let is_code = matches!(found, What::Int(_) | What::UInt) && matches!(trimmed, [b'0', _, ..]);
+        let is_code = matches!(found, What::Int(_) | What::UInt) && matches!(text, [b'0', _, ..]);
         return if padded || is_code && !csv { What::String } else { found }.into();
     }
     let tuple = !quoted || !o.infer.csv_tuples_as_texts;
