@@ -16,13 +16,16 @@ pub fn common_type(types: &[Type]) -> Result<Type> {
     if types.iter().all(|t| t == first || same_storage(t, first)) {
         return Ok(first.clone());
     }
-    // Beside a Nullable, the name of a SimpleAggregateFunction goes inside of it.
-    let goes_inside =
-        |t: &Type| t.simple().is_some() && t.can_be_nullable() && types.iter().any(|t| matches!(t, Type::Nullable(_)));
-    if types.iter().any(|t| t.is_named() && !goes_inside(t)) {
-        let plain: Vec<Type> = types.iter().map(|t| t.unnamed().clone()).collect();
+    // LowCardinality is taken off first, then Nullable. The name of a SimpleAggregateFunction goes only with what it stands around.
+    let is_dictionary = |t: &Type| matches!(t.unnamed(), Type::LowCardinality(_));
+    let (has_dictionary, has_null) = (types.iter().any(is_dictionary), types.iter().any(Type::is_nullable));
+    let stays = |t: &Type| {
+        t.simple().is_some() && if has_dictionary { !is_dictionary(t) } else { has_null && t.can_be_nullable() }
+    };
+    if types.iter().any(|t| t.is_named() && !stays(t)) {
+        let plain: Vec<Type> = types.iter().map(|t| if stays(t) { t.clone() } else { t.unnamed().clone() }).collect();
         // Where types differ by such names and by zones alone, the first one's stays.
-        let are_equal = plain.iter().all(|t| t.equals_but_for_zones(first.unnamed()));
+        let are_equal = types.iter().all(|t| t.unnamed().equals_but_for_zones(first.unnamed()));
         return if are_equal { Ok(first.clone()) } else { common_type(&plain) };
     }
     let none = || {

@@ -57,6 +57,14 @@ pub(super) fn taken_off(function: &Function, args: &mut [Expr]) -> Option<Type> 
             let values = args.iter().map(|e| if let Type::Nullable(t) = e.ty.unnamed() { &**t } else { &e.ty });
             common_type(&values.filter(|t| **t != Type::Nothing).cloned().collect::<Vec<_>>()).ok()
         }
+        ("least" | "greatest", [first, _, ..])
+            if first.ty.simple().is_some()
+                && !matches!(first.ty.unnamed(), Type::LowCardinality(_))
+                && args.iter().any(|e| e.ty.is_nullable()) =>
+        {
+            common_type(&args.iter().map(|e| e.ty.clone()).collect::<Vec<_>>()).ok()
+        }
+        ("arrayFold", [.., initial]) => Some(initial.ty.clone()),
         ("range", [first, ..]) if args.iter().all(|a| a.ty.base() == first.ty.base()) => {
             first.ty.simple().map(|item| Type::array(item.clone()))
         }
