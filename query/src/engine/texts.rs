@@ -66,6 +66,7 @@ impl Settings {
             enum_as_number: false,
             default_ipv4: self.bool_or("input_format_ipv4_default_on_conversion_error", false)?,
             default_ipv6: self.bool_or("input_format_ipv6_default_on_conversion_error", false)?,
+            padded_ipv6: true,
         })
     }
 

@@ -125,6 +125,8 @@ pub struct TextOptions {
     /// `input_format_ipv4_default_on_conversion_error`, and the one of IPv6.
     pub default_ipv4: bool,
     pub default_ipv6: bool,
+    /// An IPv4 that stands for an IPv6 may have zeros before its later numbers: formats take these, casts do not.
+    pub padded_ipv6: bool,
     /// `date_time_overflow_behavior = 'throw'`: a Date or DateTime out of range is an error (321), not the end of it.
     pub times_in_range: bool,
     /// `input_format_read_datetime_number_as_raw_value`: a time without quotes is a whole number of its ticks, not of seconds.
@@ -194,6 +196,7 @@ impl Default for TextOptions {
             dates_alone: false,
             default_ipv4: false,
             default_ipv6: false,
+            padded_ipv6: false,
             times_in_range: false,
             times_as_ticks: false,
         }

@@ -130,6 +130,14 @@ pub fn write_ipv6(bytes: &[u8], out: &mut Vec<u8>) {
     }
 }
 
+/// As [`parse_ipv6`]; where it may be padded, all numbers of an IPv4 but the first may have zeros before them (`192.168.001.001`).
+pub(super) fn parse_ipv6_value(text: &[u8], may_be_padded: bool) -> Result<Uuid> {
+    parse_ipv6(text).or_else(|e| {
+        let ipv4 = dotted(text, may_be_padded && !matches!(text, [b'0', b'0'..=b'9', ..])).map_err(|_| e)?;
+        Ok(Ipv4Addr::from(ipv4).to_ipv6_mapped().octets())
+    })
+}
+
 /// IPv6, or an IPv4 as `::ffff:a.b.c.d`; network order.
 pub fn parse_ipv6(text: &[u8]) -> Result<Uuid> {
     let fail = || Error::new(Code::CannotParseIpv6, "Invalid IPv6 value");

@@ -197,7 +197,7 @@ fn scalar(text: &[u8], ty: &Type, options: &TextOptions, out: &mut ColumnBuilder
             Err(_) if options.default_ipv4 => out.append_int(0),
             read => out.append_int(i128::from(read?)),
         },
-        Type::Ipv6 => match super::parse_ipv6(text) {
+        Type::Ipv6 => match super::net::parse_ipv6_value(text, options.padded_ipv6) {
             Err(_) if options.default_ipv6 => out.append_bytes(&[0; 16]),
             read => out.append_bytes(&read?),
         },
