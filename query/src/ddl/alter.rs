@@ -365,6 +365,7 @@ pub(super) fn altered(
     }
     columns::settle(env, &mut next.columns)?;
     super::keys::stay_apart(table, &next)?;
+    newly(&super::readers::ttls_read_stored, &next)?;
     newly(&columns::check_ttl, &next)?;
     if next.columns != table.columns || next.ttl_text != table.ttl_text {
         newly(&|t| ttl::never_null(env, t), &next)?;

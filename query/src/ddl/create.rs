@@ -346,6 +346,7 @@ fn described(env: &Arc<QueryEnv>, c: &ast::CreateTable, database: &str) -> Resul
     crate::insert::settle_routing(env, &mut schema);
     if !env.is_copying_definition {
         super::table_settings::check_granule_bytes(&schema)?;
+        super::readers::ttls_read_stored(&schema)?;
     }
     columns::check_ttl(&schema)?;
     super::ttl::never_null(env, &schema)?;

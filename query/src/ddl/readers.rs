@@ -84,12 +84,17 @@ pub(super) fn takes_no_ttl(t: &TableSchema, before: &TableSchema) -> Result<()> 
     })
 }
 
-/// 47 where the TTL of a column reads one that is stored no more.
+/// 47 where the TTL of a column reads this one, which is not stored.
 pub(super) fn is_in_no_column_ttl(t: &TableSchema, column: &ColumnDef) -> Result<()> {
     expiring_by(t, column).next().map_or(Ok(()), |other| {
         let text = format!("Missing columns: '{}' while processing the TTL of column `{}`", column.name, other.name);
         Err(Error::new(Code::UnknownIdentifier, text))
     })
+}
+
+/// The same of all that are not stored: values would expire by what an ALIAS says when they are read.
+pub(super) fn ttls_read_stored(t: &TableSchema) -> Result<()> {
+    t.declared().filter(|c| !c.is_stored()).try_for_each(|c| is_in_no_column_ttl(t, c))
 }
 
 /// The columns whose TTL reads this one.
