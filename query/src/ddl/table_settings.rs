@@ -64,7 +64,10 @@ pub(super) fn is_on(table: &TableSchema, setting: &str) -> bool {
 pub fn take_those_of_queries(statement: &mut ast::Statement) {
     let (engine, settings) = match &mut statement.kind {
         ast::StatementKind::CreateTable(c) => (&c.storage.engine, &mut c.storage.settings),
-        ast::StatementKind::CreateView(c) => (&c.storage.engine, &mut c.storage.settings),
+        // Other views have no table of their own, and no such clause.
+        ast::StatementKind::CreateView(c) if c.materialized && c.to.is_none() => {
+            (&c.storage.engine, &mut c.storage.settings)
+        }
         ast::StatementKind::CreateDatabase(c) => (&c.engine, &mut c.settings),
         _ => return,
     };

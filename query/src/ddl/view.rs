@@ -27,7 +27,7 @@ fn check_clauses(v: &ast::CreateView) -> Result<()> {
     let text = if v.temporary && (v.or_replace || v.materialized) {
         "A temporary view can be neither replaced nor materialized"
     } else if !v.materialized && (v.to.is_some() || v.populate || has_storage) {
-        "Only a materialized view can have TO, ENGINE or POPULATE"
+        "Only a materialized view can have TO, ENGINE, POPULATE or SETTINGS before AS"
     } else if v.to.is_some() && has_storage {
         "When creating a materialized view you can't declare both 'TO [db].[table]' and 'ENGINE'"
     } else {

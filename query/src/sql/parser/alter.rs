@@ -66,7 +66,8 @@ impl Parser<'_> {
             ProjectionBody::Index { keys, kind: self.ident()? }
         } else {
             self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
-            let q = self.query()?;
+            // Earlier builds took all clauses of a SELECT.
+            let q = if self.options.stored { self.query()? } else { self.nested(|p| p.projection_query())? };
             self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
             let Query::Select(query) = q else { return self.expected("SELECT") };
             ProjectionBody::Query(query)
@@ -181,15 +182,24 @@ impl Parser<'_> {
         if self.kw("DELETE") {
             let partition = self.in_partitions()?;
             self.expect_kw("WHERE")?;
-            return Ok(Delete { partition, filter: self.expr()? });
+            return Ok(Delete { partition, filter: self.rows_to_change()? });
         }
         if self.kw("UPDATE") {
             let assignments = self.comma_list(|p| p.assignment())?;
             let partition = self.in_partitions()?;
             self.expect_kw("WHERE")?;
-            return Ok(Update { assignments, partition, filter: self.expr()? });
+            return Ok(Update { assignments, partition, filter: self.rows_to_change()? });
         }
         self.alter_partition()
+    }
+
+    /// The condition of a mutation.
+    pub(super) fn rows_to_change(&mut self) -> Parsed<Expr> {
+        let filter = self.expr()?;
+        if filter.alias.is_some() {
+            return Err(self.message("The condition of DELETE or UPDATE cannot have an alias"));
+        }
+        Ok(filter)
     }
 
     fn alter_add(&mut self) -> Parsed<AlterCommand> {

@@ -504,14 +504,15 @@ impl Parser<'_> {
         Ok(Engine { name, args, span: self.span_from(start) })
     }
 
-    /// ENGINE and its clauses, in any order.
+    /// ENGINE, and behind it its clauses in any order.
     pub(super) fn storage(&mut self, s: &mut Storage) -> Parsed<()> {
+        if self.at_words("ENGINE") && *s == Storage::default() {
+            self.advance();
+            self.eat(TokenKind::Eq);
+            s.engine = Some(self.engine()?);
+        }
         loop {
-            if s.engine.is_none() && self.at_words("ENGINE") {
-                self.advance();
-                self.eat(TokenKind::Eq);
-                s.engine = Some(self.engine()?);
-            } else if s.partition_by.is_none() && self.kw("PARTITION BY") {
+            if s.partition_by.is_none() && self.kw("PARTITION BY") {
                 s.partition_by = Some(self.bare_expr()?);
             } else if s.primary_key.is_none() && self.kw("PRIMARY KEY") {
                 s.primary_key = Some(self.bare_expr()?);

@@ -73,6 +73,9 @@ impl Parser<'_> {
 
     fn insert_columns(&mut self) -> Parsed<InsertColumns> {
         self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
+        if self.at(TokenKind::RParen) {
+            return self.expected("identifier");
+        }
         let mut items = Vec::new();
         let mut names = Vec::new();
         while !self.accept(TokenKind::RParen, "ClosingRoundBracket") {
@@ -99,10 +102,7 @@ impl Parser<'_> {
                 }
             }
         }
-        if items.is_empty() {
-            return Ok(if names.is_empty() { InsertColumns::All } else { InsertColumns::List(names) });
-        }
-        Ok(InsertColumns::Matchers(items))
+        Ok(if items.is_empty() { InsertColumns::List(names) } else { InsertColumns::Matchers(items) })
     }
 
     fn insert_source(&mut self, settings: &mut Vec<SettingChange>) -> Parsed<InsertSource> {

@@ -152,6 +152,32 @@ impl Parser<'_> {
         Ok(Query::Select(s))
     }
 
+    /// `[WITH …] SELECT … [WHERE …] [GROUP BY keys] [ORDER BY keys]`: the keys of a projection have no directions.
+    pub(super) fn projection_query(&mut self) -> Parsed<Query> {
+        let start = self.span();
+        let mut s = Box::new(Select::default());
+        if self.kw("WITH") {
+            s.with = self.comma_list(|p| p.expr().map(WithItem::Expr))?;
+        }
+        self.expect_kw("SELECT")?;
+        s.projection = self.columns_of_result()?;
+        if self.kw("WHERE") {
+            s.filter = Some(self.expr()?);
+        }
+        if self.kw("GROUP BY") {
+            let kind = GroupByKind::Keys(self.comma_list(|p| p.expr())?);
+            s.group_by = Some(GroupBy { kind, with_totals: false });
+        }
+        if self.kw("ORDER BY") {
+            let key =
+                |expr| OrderItem { expr, descending: false, nulls: None, collate: None, fill: None, is_stored: false };
+            let items = self.comma_list(|p| p.expr())?.into_iter().map(key).collect();
+            s.order_by = Some(OrderBy::Items { items, interpolate: None });
+        }
+        s.span = self.span_from(start);
+        Ok(Query::Select(s))
+    }
+
     pub(super) fn with_item(&mut self) -> Parsed<WithItem> {
         let start = self.span();
         let save = self.pos;

@@ -398,29 +398,29 @@ impl Parser<'_> {
         if !exchange {
             self.expect_kw("RENAME")?;
         }
-        let kind = if self.kw("TABLES") || self.kw("TABLE") {
+        let (table, dictionary) = if exchange { ("TABLES", "DICTIONARIES") } else { ("TABLE", "DICTIONARY") };
+        let kind = if self.kw(table) {
             ObjectKind::Table
-        } else if self.kw("DATABASE") {
-            ObjectKind::Database
-        } else if self.kw("DICTIONARIES") || self.kw("DICTIONARY") {
+        } else if self.kw(dictionary) {
             ObjectKind::Dictionary
         } else if exchange {
             return Err(None);
+        } else if self.kw("DATABASE") {
+            ObjectKind::Database
         } else {
             // `RENAME a TO b`
             ObjectKind::Table
         };
-        let (mut if_exists, mut place) = (Vec::new(), 0usize);
+        let (mut if_exists, mut pairs) = (Vec::new(), Vec::new());
         let between = if exchange { "AND" } else { "TO" };
-        let pairs = self.comma_list(|p| {
-            if p.kw("IF EXISTS") {
-                if_exists.push(place);
+        while pairs.is_empty() || kind != ObjectKind::Database && self.accept(TokenKind::Comma, "Comma") {
+            if !exchange && self.kw("IF EXISTS") {
+                if_exists.push(pairs.len());
             }
-            place += 1;
-            let from = p.object_name(kind)?;
-            p.expect_kw(between)?;
-            Ok((from, p.object_name(kind)?))
-        })?;
+            let from = self.object_name(kind)?;
+            self.expect_kw(between)?;
+            pairs.push((from, self.object_name(kind)?));
+        }
         let on_cluster = self.on_cluster()?;
         Ok(StatementKind::Rename(Box::new(RenameStatement { kind, exchange, if_exists, pairs, on_cluster })))
     }
@@ -459,7 +459,7 @@ impl Parser<'_> {
         let on_cluster = self.on_cluster()?;
         let partition = self.in_partitions()?;
         self.expect_kw("WHERE")?;
-        let filter = self.expr()?;
+        let filter = self.rows_to_change()?;
         Ok(StatementKind::Delete(Box::new(Delete { name, on_cluster, partition, filter })))
     }
 
@@ -471,7 +471,7 @@ impl Parser<'_> {
         let assignments = self.comma_list(|p| p.assignment())?;
         let partition = self.in_partitions()?;
         self.expect_kw("WHERE")?;
-        let filter = self.expr()?;
+        let filter = self.rows_to_change()?;
         Ok(StatementKind::Update(Box::new(Update { name, on_cluster, assignments, partition, filter })))
     }
 
