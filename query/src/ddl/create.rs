@@ -301,7 +301,7 @@ fn described(env: &Arc<QueryEnv>, c: &ast::CreateTable, database: &str) -> Resul
         let folds = made_by.engine.folding().is_some();
         refuse(folds && shared, &format!("engine {} of a table that OTLP fills", made_by.engine.name()))?;
         refuse(folds && c.temporary, &format!("engine {} of a temporary table", made_by.engine.name()))?;
-        if folds {
+        if folds || made_by.engine.is_replicated() {
             super::fold::key_is_not_forgotten(c)?;
         }
         columns::check_reserved(&columns)?;

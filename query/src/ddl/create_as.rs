@@ -51,6 +51,10 @@ pub(super) fn model(env: &QueryEnv, c: &ast::CreateTable, name: &ast::TableName)
 
 /// `AS other`: the statement that made the other table, with what this one says in its place.
 pub(super) fn copied(env: &Arc<QueryEnv>, c: &ast::CreateTable, other: &TableSchema) -> Result<ast::CreateTable> {
+    if other.columns.is_empty() {
+        let text = format!("Empty list of columns passed: those of {} depend on its parameters", other.table_ref());
+        return Err(Error::new(Code::EmptyListOfColumnsPassed, text));
+    }
     let own = super::text::create_statement(other)?;
     let mut c = ast::CreateTable { source: ast::CreateSource::None, ..c.clone() };
     let s = &mut c.storage;

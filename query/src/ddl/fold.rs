@@ -32,7 +32,7 @@ pub(super) fn key_is_not_forgotten(c: &ast::CreateTable) -> Result<()> {
     if !has_arguments || has_key || has_element || has_setting {
         return Ok(());
     }
-    let text = "ORDER BY or PRIMARY KEY clause is missing: name the key by which rows are folded";
+    let text = "ORDER BY or PRIMARY KEY clause is missing: an engine with arguments needs one";
     Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text))
 }
 

@@ -45,6 +45,18 @@ const TOKENIZERS: &[&str] = &[
     "unicode_word",
 ];
 
+/// The options of an index of type `text`.
+const TEXT_OPTIONS: &[&str] = &[
+    "dictionary_block_frontcoding_compression",
+    "dictionary_block_size",
+    "posting_list_block_size",
+    "posting_list_codec",
+    "postprocessor",
+    "preprocessor",
+    "support_phrase_search",
+    "tokenizer",
+];
+
 /// Bytes of the largest filter of tokens.
 const FILTER_BYTES: u64 = 1 << 30;
 
@@ -186,20 +198,29 @@ fn check(family: &str, args: &[ast::Expr], types: &[Type]) -> Result<()> {
     }
 }
 
-/// The arguments of a text index are `name = value`, and one of them is a tokenizer that there is.
+/// The arguments of a text index are `name = value`, each option once, and one of them is a tokenizer that there is.
 fn names_tokenizer(args: &[ast::Expr]) -> Result<()> {
-    let mut tokenizers = Vec::new();
+    let (mut given, mut tokenizer) = (Vec::new(), None);
     for e in args {
         let pair: &[ast::Expr] = match &e.kind {
             ExprKind::Function(f) if f.name == "equals" => &f.args,
             _ => &[],
         };
         let [name, value] = pair else { return Err(bad("The arguments of a text index are written name = value")) };
-        if format_expr(name) == "tokenizer" {
-            tokenizers.push(value);
+        let name = format_expr(name);
+        if !TEXT_OPTIONS.contains(&name.as_str()) {
+            let near = crate::bind::hint(&name, TEXT_OPTIONS.iter().copied());
+            return Err(bad(format!("Unexpected text index argument: {name}{near}")));
         }
+        if given.contains(&name) {
+            return Err(bad(format!("Text index '{name}' argument is specified more than once")));
+        }
+        if name == "tokenizer" {
+            tokenizer = Some(value);
+        }
+        given.push(name);
     }
-    let [tokenizer] = tokenizers.as_slice() else { return Err(bad("A text index needs one tokenizer")) };
+    let Some(tokenizer) = tokenizer else { return Err(bad("A text index needs one tokenizer")) };
     let name = match &tokenizer.kind {
         ExprKind::Literal(Literal::String(name)) => String::from_utf8_lossy(name).into_owned(),
         ExprKind::Function(f) => f.name.clone(),

@@ -4,10 +4,12 @@
 
 use super::columns::refuse;
 use crate::agg::combinator::state::{held, is_made_of};
+use crate::bind::Binder;
 use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
 use crate::plan::{AggCall, Plan};
 use crate::sql::display::{format_expr, format_projection, format_query, write_string};
+use crate::sql::rewrite::expand_aliases;
 use crate::sql::{ast, column_name};
 use olly_types::partition::Partitions;
 use olly_types::schema::{ProjectionDef, TableSchema};
@@ -60,7 +62,7 @@ pub(super) fn add(env: &Arc<QueryEnv>, t: &mut TableSchema, p: &ast::ProjectionD
         return Err(Error::new(Code::BadArguments, format!("Projection {name} needs ORDER BY, or an aggregation")));
     }
     if !env.is_copying_definition {
-        check_order(env, p)?;
+        check_order(env, t, p)?;
         super::guards::new_projection(t)?;
     }
     t.projections.push(made);
@@ -68,16 +70,21 @@ pub(super) fn add(env: &Arc<QueryEnv>, t: &mut TableSchema, p: &ast::ProjectionD
 }
 
 /// Its ORDER BY is a sorting key. A number there is the place of a column.
-fn check_order(env: &QueryEnv, p: &ast::ProjectionDef) -> Result<()> {
+fn check_order(env: &Arc<QueryEnv>, t: &TableSchema, p: &ast::ProjectionDef) -> Result<()> {
     let ast::ProjectionBody::Query(select) = &p.body else { return Ok(()) };
-    for key in sorting_key(select) {
+    let (keys, columns) = (sorting_key(select), crate::bind::visible(&t.columns));
+    // A key may name an alias of the list.
+    let mut expanded: Vec<ast::Expr> = keys.iter().copied().chain(&select.projection).cloned().collect();
+    expand_aliases(&mut expanded)?;
+    for (key, whole) in keys.into_iter().zip(&expanded) {
         if let Some(name) = super::keys::volatile_call(env, key, &[]) {
             return Err(Error::new(
                 Code::BadArguments,
                 format!("Sorting key cannot contain the non-deterministic function {name}"),
             ));
         }
-        if matches!(&key.kind, ast::ExprKind::Literal(value) if !matches!(value, ast::Literal::UInt(_))) {
+        let is_place = matches!(key.kind, ast::ExprKind::Literal(ast::Literal::UInt(_)));
+        if !is_place && Binder::new(env, None).standalone(whole, &columns).is_ok_and(|e| e.as_literal().is_some()) {
             return Err(Error::new(
                 Code::IllegalColumn,
                 format!("Sorting key cannot contain constants: {}", format_expr(key)),
