@@ -24,7 +24,8 @@ macro_rules! top {
             name: $name,
             aliases: $aliases,
             arity: (1 + $weights, 1 + $weights),
-            parameters: (0, if $counts { 2 } else { 3 }),
+            // `Spec::of` tells of too many, with another code.
+            parameters: (0, usize::MAX),
             syntax: concat!($name, $args),
             description: $doc,
             examples: &[$example],
@@ -120,6 +121,10 @@ impl Spec {
         if args.get(1).is_some_and(|t| !t.is_integer()) {
             let text = format!("The second argument for aggregate function '{name}' must have integer type");
             return Err(Error::new(Code::IllegalTypeOfArgument, text));
+        }
+        if parameters.len() > 3 {
+            let text = format!("Aggregate function '{name}' requires three parameters or less");
+            return Err(Error::new(Code::TooManyArgumentsForFunction, text));
         }
         let room = parameters.get(1).map(positive).transpose()?;
         let asked = match parameters.get(2) {
