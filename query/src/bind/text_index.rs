@@ -14,12 +14,13 @@ use olly_types::{Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// An index that has another tokenizer than the usual one, or a preprocessor.
+/// An index that has another tokenizer than the usual one, a preprocessor or a postprocessor.
 struct TextIndex {
     name: String,
     expression: String,
     tokenizer: Option<Vec<u8>>,
     preprocessor: Option<ast::Expr>,
+    has_postprocessor: bool,
 }
 
 impl TextIndex {
@@ -55,12 +56,14 @@ impl TextIndex {
         };
         let tokenizer = option("tokenizer").map(text).filter(|name| !name.starts_with(b"splitByNonAlpha"));
         let preprocessor = option("preprocessor").cloned();
+        let has_postprocessor = option("postprocessor").is_some();
         let (name, expression) = (index.name.clone(), index.expression.clone());
-        (tokenizer.is_some() || preprocessor.is_some()).then_some(TextIndex {
+        (tokenizer.is_some() || preprocessor.is_some() || has_postprocessor).then_some(TextIndex {
             name,
             expression,
             tokenizer,
             preprocessor,
+            has_postprocessor,
         })
     }
 }
@@ -69,7 +72,7 @@ impl Binder<'_> {
     /// Gives a search for tokens the arguments that the index of its text wants.
     ///
     /// # Errors
-    /// 48 where the text comes out of a subquery over a table with such an index.
+    /// 48 where the text comes out of a subquery over a table with such an index, and where the index has a postprocessor.
     pub(super) fn by_text_index(
         &self,
         function: &str,
@@ -86,8 +89,17 @@ impl Binder<'_> {
         let settings = self.settings();
         let ignored = settings.get("ignore_data_skipping_indices").unwrap_or_default();
         let filters_by = |i: &TextIndex| filters && !ignored.split(',').any(|n| n.trim().trim_matches('`') == i.name);
-        let matters = |i: &TextIndex| splits && i.tokenizer.is_some() || filters_by(i) && i.preprocessor.is_some();
+        let matters = |i: &TextIndex| {
+            i.has_postprocessor || splits && i.tokenizer.is_some() || filters_by(i) && i.preprocessor.is_some()
+        };
         let Some(index) = self.index_of(text, f, &matters, s)? else { return Ok(()) };
+        // In ClickHouse each token of both sides goes through it, in any clause and whatever the settings say.
+        if index.has_postprocessor {
+            return Err(Error::unsupported(format!(
+                "{function} by the postprocessor of index {} (drop the index, or give it a preprocessor instead)",
+                index.name
+            )));
+        }
         let filters = filters_by(&index);
         if let Some(preprocessor) = index.preprocessor.as_ref().filter(|_| filters) {
             // Tokens in an array are taken as they are.

@@ -448,7 +448,7 @@ impl<'a> Columns<'a> {
         for index in t.indexes.iter_mut().filter(|index| index.family() == "text" && reads(&index.kind, from)) {
             let mut kind = expression_of(&index.kind)?;
             if let ast::ExprKind::Function(kind) = &mut kind.kind {
-                super::index::preprocessor(kind).into_iter().for_each(|e| rename_column(e, from, to, &others));
+                super::index::processors(kind).for_each(|e| rename_column(e, from, to, &others));
             }
             index.kind = format_expr(&kind);
         }

@@ -60,10 +60,12 @@ const TEXT_OPTIONS: &[&str] = &[
 /// Bytes of the largest filter of tokens.
 const FILTER_BYTES: u64 = 1 << 30;
 
-/// What the type of a text index has behind `preprocessor =`: of its options the one that reads a column.
-pub(super) fn preprocessor(kind: &mut ast::FunctionCall) -> Option<&mut ast::Expr> {
-    kind.args.iter_mut().find_map(|option| match &mut option.kind {
-        ast::ExprKind::Function(equals) if format_expr(equals.args.first()?) == "preprocessor" => {
+/// What the type of a text index has behind `preprocessor =` and `postprocessor =`: of its options those that read a column.
+pub(super) fn processors(kind: &mut ast::FunctionCall) -> impl Iterator<Item = &mut ast::Expr> {
+    kind.args.iter_mut().filter_map(|option| match &mut option.kind {
+        ast::ExprKind::Function(equals)
+            if matches!(format_expr(equals.args.first()?).as_str(), "preprocessor" | "postprocessor") =>
+        {
             equals.args.get_mut(1)
         }
         _ => None,
