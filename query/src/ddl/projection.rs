@@ -73,8 +73,13 @@ pub(super) fn add(env: &Arc<QueryEnv>, t: &mut TableSchema, p: &ast::ProjectionD
 fn check_order(env: &Arc<QueryEnv>, t: &TableSchema, p: &ast::ProjectionDef) -> Result<()> {
     let ast::ProjectionBody::Query(select) = &p.body else { return Ok(()) };
     let (keys, columns) = (sorting_key(select), crate::bind::visible(&t.columns));
-    // A key may name an alias of the list.
+    // A key may name an alias of the list, or of WITH.
     let mut expanded: Vec<ast::Expr> = keys.iter().copied().chain(&select.projection).cloned().collect();
+    for item in &select.with {
+        if let ast::WithItem::Expr(e) = item {
+            expanded.push(e.clone());
+        }
+    }
     expand_aliases(&mut expanded)?;
     for (key, whole) in keys.into_iter().zip(&expanded) {
         if let Some(name) = super::keys::volatile_call(env, key, &[]) {

@@ -9,6 +9,7 @@ ALTER TABLE t ADD INDEX i s TYPE text(tokenizer = ngrams, ngram_size = 3);
 ALTER TABLE t ADD PROJECTION a (SELECT k ORDER BY 1 + 1);
 ALTER TABLE t ADD PROJECTION b (SELECT k ORDER BY k, toDate('2020-01-01'));
 ALTER TABLE t ADD PROJECTION c (SELECT k, 1 + 1 AS two ORDER BY two);
+ALTER TABLE t ADD PROJECTION e (WITH 1 + 1 AS two SELECT k ORDER BY two);
 ALTER TABLE t ADD PROJECTION d (SELECT k, length(s) AS n ORDER BY n, k + 1);
 SELECT name FROM system.projections WHERE database = currentDatabase() ORDER BY name;
 
