@@ -163,6 +163,13 @@ def test_no_alter_takes_a_column_from_under_a_view(own, service):
     ("CREATE TABLE rest (n UInt8) ENGINE = Null; CREATE TABLE front AS rest ENGINE = Distributed(default, default, rest); CREATE MATERIALIZED VIEW before TO front AS SELECT 1 AS n FROM otel_logs;"
      "CREATE MATERIALIZED VIEW behind ENGINE = Memory AS SELECT dictHas('e', toString(n)) AS m FROM front; DETACH DICTIONARY e", "ATTACH DICTIONARY e"),
     ("EXCHANGE TABLES target AND other", "EXCHANGE TABLES target AND other"),
+    ("ALTER TABLE other MODIFY COLUMN n MATERIALIZED [1], ADD COLUMN m UInt8; EXCHANGE TABLES target AND other", "EXCHANGE TABLES target AND other"),
+    ("ALTER TABLE target ADD CONSTRAINT c CHECK n + 1", "ALTER TABLE target DROP CONSTRAINT c"),
+    ("CREATE TABLE front AS target ENGINE = Distributed(default, default, other); CREATE MATERIALIZED VIEW far TO front AS SELECT 1 AS n FROM otel_logs", "DROP VIEW far"),
+    ("CREATE TABLE front (n UInt8, m UInt8 DEFAULT dictHas('e', toString(n))) ENGINE = Buffer(default, target, 1, 1, 1, 1, 1, 1, 1);"
+     "CREATE MATERIALIZED VIEW far TO front AS SELECT 1 AS n FROM otel_logs; DETACH DICTIONARY e", "DROP VIEW far"),
+    ("CREATE MATERIALIZED VIEW joins ENGINE = Memory AS SELECT n FROM otel_logs LEFT JOIN (SELECT k, toUInt8(k) AS n FROM words) AS known ON Body = k;"
+     "INSERT INTO words VALUES ('hello')", "TRUNCATE words"),
     ("CREATE MATERIALIZED VIEW back TO target AS SELECT n FROM target", "DROP VIEW back"),
 ])
 def test_the_sender_keeps_its_rows_while_a_definition_would_fail_for_any(own, service, broken, mended):

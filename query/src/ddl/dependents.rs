@@ -68,7 +68,7 @@ fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<Vec<
 }
 
 /// The columns of its table that it fills then. An error also where that cannot take them.
-pub(crate) fn fills(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<BTreeSet<Arc<str>>> {
+fn fills(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<BTreeSet<Arc<str>>> {
     let mut given = binds(env, view, table)?;
     if let Some(target) = view.target().and_then(|to| env.shared.catalog.table(&to.database, &to.name)) {
         given.retain(|c| target.column_named(&c.name).is_some_and(ColumnDef::insertable));

@@ -65,7 +65,6 @@ use olly_types::{Class, Code, Error, Result, SchemaVersion, Type, Value};
 use std::sync::Arc;
 
 pub use background::MergeFailures;
-pub(crate) use dependents::fills;
 pub use dependents::needed as needed_tables;
 pub use engine::REFUSED as REFUSED_ENGINES;
 pub use fold_merges::fold_merges;

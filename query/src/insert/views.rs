@@ -11,7 +11,6 @@ use super::partitions::Touched;
 use super::storable::Storable;
 use super::write::stored;
 use crate::bind::{cast, query_of, unique_keys};
-use crate::ddl::fills;
 use crate::engine::execute::with_binder;
 use crate::engine::{Block, Used};
 use crate::exec::{QueryEnv, TableRows, run};
@@ -257,8 +256,10 @@ pub(super) fn with_rows_of_views(
             {
                 read.schema = Arc::new(shown_by(&front, &read.schema));
             }
-            let without_rows = || fills(env, &view, &source).and_then(|_| completes(env, &target));
-            match section_of(env, &view, completing, &target, read).map_err(told) {
+            let none = TableRows { schema: Arc::clone(&read.schema), columns: Vec::new(), rows: 0 };
+            let made_of = |rows: TableRows| section_of(env, &view, completing.clone(), &target, rows);
+            let without_rows = || made_of(none.clone()).map(drop);
+            match made_of(read).map_err(told) {
                 Ok(made) => all.extend(made.map(|section| Came { section, from, fronts })),
                 Err(_) if ignores => env.cancel.check()?,
                 Err(e) if *is_otlp && is_of_definition(&e, without_rows) => return Err(kept_for_later(e, &view)),
@@ -477,7 +478,8 @@ fn shown_by(front: &TableSchema, table: &TableSchema) -> TableSchema {
     TableSchema { columns: front.columns.iter().filter_map(shown).collect(), ..table.clone() }
 }
 
-/// What a view's query gives over the rows, as rows of its target; None where it gives none.
+/// What a view's query gives over the rows, as rows of its target; None where it gives none. Over no rows it is tried to the end:
+/// what fails then is not their fault.
 fn section_of(
     env: &QueryEnv,
     view: &TableSchema,
@@ -490,7 +492,7 @@ fn section_of(
     while let ast::Query::Set(chain) = query {
         query = chain.first;
     }
-    let mut rows = rows;
+    let (is_trial, mut rows) = (rows.rows == 0, rows);
     if let Some(named) = view.follows().filter(|named| **named != rows.schema.table_ref()) {
         let (database, name) = (Arc::clone(&named.database), Arc::clone(&named.name));
         rows.schema = Arc::new(TableSchema { database, name, ..TableSchema::clone(&rows.schema) });
@@ -508,7 +510,7 @@ fn section_of(
     super::block_order::keep(&env, &mut bound.plan, place)?;
     let (mut block, _held) = run::whole(&env, bound)?;
     let found = block.rows;
-    if found == 0 {
+    if found == 0 && !is_trial {
         return Ok(None);
     }
     let mut last = Arc::clone(target);
