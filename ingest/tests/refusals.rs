@@ -164,6 +164,8 @@ async fn http_refusals() {
     *store.refuse.lock().unwrap() = None;
     *store.fail_writes.lock().unwrap() = Some(Error::retry(Code::Aborted, "no leader"));
     assert_eq!(send(&router, post(PROTOBUF, good.clone())).await.0.status, StatusCode::SERVICE_UNAVAILABLE);
+    *store.fail_writes.lock().unwrap() = Some(Error::new(Code::CorruptedData, "a part that a view reads"));
+    assert_eq!(send(&router, post(PROTOBUF, good.clone())).await.0.status, StatusCode::SERVICE_UNAVAILABLE);
     *store.fail_writes.lock().unwrap() = None;
     assert_eq!(store.rows("otel_logs").len(), 0);
     // Somebody else's machine.

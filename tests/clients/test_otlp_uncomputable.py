@@ -187,6 +187,24 @@ def test_the_sender_keeps_its_rows_while_a_definition_would_fail_for_any(own, se
     assert server.query("SELECT (SELECT count() FROM otel_logs), count() FROM target") == "1\t1\n"
 
 
+@pytest.mark.parametrize("definition", [
+    "ALTER TABLE otel_logs ADD CONSTRAINT c CHECK NOT dictHas('d', Body)",
+    "CREATE MATERIALIZED VIEW v ENGINE = Memory AS SELECT dictHas('d', Body) AS n FROM otel_logs",
+    "CREATE MATERIALIZED VIEW v ENGINE = Memory AS SELECT Body FROM otel_logs WHERE Body IN (SELECT k FROM words) SETTINGS max_rows_in_set = 1",
+])
+def test_and_while_another_table_has_outgrown_a_limit(own, service, definition):
+    server = own().start()
+    for sql in ("CREATE TABLE words (k String) ORDER BY k",
+                "CREATE DICTIONARY d (k String) PRIMARY KEY k SOURCE(CLICKHOUSE(QUERY 'SELECT k FROM words SETTINGS max_rows_to_read = 1')) "
+                "LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0)", definition):
+        server.query(sql)
+    request = logs(service, time.time_ns()).SerializeToString()
+    for change, status in (("INSERT INTO words VALUES ('a'), ('b')", 503), ("TRUNCATE words", 200)):
+        server.query(change)
+        assert post(server, "/v1/logs", request)[0] == status
+    assert count(server, service) == 1
+
+
 def test_but_not_for_a_definition_that_its_rows_do_not_reach(own, service):
     server = own().start()
     for sql in ("CREATE TABLE rare (Body String) ENGINE = Null", "CREATE TABLE teams (team String) ENGINE = Memory",

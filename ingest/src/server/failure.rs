@@ -122,6 +122,10 @@ impl From<Error> for Failure {
             (Class::Reject, Code::UnknownTable | Code::NoSuchColumnInTable | Code::UnknownIdentifier) => {
                 Failure::unavailable(e.to_string())
             }
+            // So with damage, or a limit, in what a view or a dictionary reads. But rows that make more than an entry holds stay too many.
+            (Class::Reject, code) if e.is_cut_short() && code != Code::TooManyRowsOrBytes => {
+                Failure::unavailable(e.to_string())
+            }
             (Class::Reject, Code::LogicalError) => Failure {
                 outcome: Outcome::Failed,
                 ..Failure::malformed(e.to_string()).with(StatusCode::INTERNAL_SERVER_ERROR, tonic::Code::Internal)
