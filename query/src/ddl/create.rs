@@ -392,11 +392,12 @@ fn merge_tree(
     let env = lenient.as_ref().unwrap_or(env);
     let nullable = schema.is_on("allow_nullable_key");
     let marked = elements.and_then(ast::TableElements::marked_key);
-    let primary = c.storage.primary_key.as_ref().or(elements.and_then(|e| e.primary_key.as_ref()));
-    if primary.is_some() && marked.is_some() {
+    let listed = elements.and_then(|e| e.primary_key.as_ref());
+    let mut given = [c.storage.primary_key.as_ref(), listed, marked.as_ref()].into_iter().flatten();
+    let primary = given.next();
+    if given.next().is_some() {
         return Err(Error::new(Code::BadArguments, "PRIMARY KEY is given more than once"));
     }
-    let primary = primary.or(marked.as_ref());
     let has_key = c.storage.order_by.is_some() || primary.is_some();
     if !has_key && !env.settings.bool_or("create_table_empty_primary_key_by_default", true)? {
         let text = "You must provide an ORDER BY or PRIMARY KEY expression in the table definition, or ORDER BY ()";

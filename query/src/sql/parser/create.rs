@@ -319,7 +319,9 @@ impl Parser<'_> {
         } else if self.kw("CONSTRAINT") {
             out.constraints.push(self.constraint_def()?);
         } else if self.kw("PRIMARY KEY") {
-            out.primary_key = Some(self.bare_expr()?);
+            if out.primary_key.replace(self.bare_expr()?).is_some() {
+                return Err(self.message("Multiple primary keys are not allowed"));
+            }
         } else if self.kw("FOREIGN KEY") {
             self.foreign_key()?;
         } else {
