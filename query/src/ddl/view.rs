@@ -12,7 +12,9 @@ use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use crate::sql::display::{format_query, write_ident};
-use crate::sql::rewrite::{each_cte, each_expression, map_set_operators, qualify, qualify_but, way_to_first_table};
+use crate::sql::rewrite::{
+    each_cte, each_expression, each_select, map_set_operators, qualify, qualify_but, way_to_first_table,
+};
 use crate::sql::{ParseOptions, ast, parse_statement};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema, ViewDef};
@@ -30,16 +32,28 @@ fn check_clauses(v: &ast::CreateView) -> Result<()> {
         "Only a materialized view can have TO, ENGINE, POPULATE or SETTINGS before AS"
     } else if v.to.is_some() && has_storage {
         "When creating a materialized view you can't declare both 'TO [db].[table]' and 'ENGINE'"
+    } else if v.populate && v.empty {
+        "A materialized view cannot have both POPULATE and EMPTY"
     } else {
         return Ok(());
     };
     Err(Error::new(Code::SyntaxError, text))
 }
 
+/// Refuses the settings `limit` and `offset` anywhere in a view's query, as ClickHouse does: a materialized one would leave out rows of each block.
+fn no_limit_by_settings(query: &ast::Query) -> Result<()> {
+    let mut found = false;
+    each_select(&mut query.clone(), &mut |select| {
+        found |= select.settings.iter().any(|own| own.name == "limit" || own.name == "offset");
+    });
+    refuse(found, "in a view the setting limit or offset (write LIMIT or OFFSET)")
+}
+
 pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> {
     refuse(v.attach, "ATTACH VIEW")?;
     refuse(v.refresh.is_some(), "refreshable materialized views (REFRESH)")?;
     check_clauses(v)?;
+    no_limit_by_settings(&v.query)?;
     let name = &v.name.name.value;
     let (database, present) = if v.temporary {
         (String::new(), super::temporary::place(env, &v.name)?)
@@ -402,6 +416,7 @@ fn readable(query: &ast::Query) -> Result<String> {
 
 /// `MODIFY QUERY` of a materialized view.
 pub(super) fn modify_query(env: &Arc<QueryEnv>, t: &mut TableSchema, query: &ast::Query) -> Result<()> {
+    no_limit_by_settings(query)?;
     let mut env = env.in_database(&t.database);
     // As for the INSERTs that it follows.
     env.change_settings(query.settings())?;

@@ -134,6 +134,11 @@ pub fn each_cte(query: &mut Query, then: &mut dyn FnMut(&[Ident], &Query)) {
     Walk { on_cte: Some(then), ..Walk::new(&mut |_| {}) }.query(query);
 }
 
+/// Calls `then` for each SELECT of a query, those of its subqueries too.
+pub fn each_select(query: &mut Query, then: &mut dyn FnMut(&Select)) {
+    Walk { on_select: Some(then), ..Walk::new(&mut |_| {}) }.query(query);
+}
+
 /// Puts others in the place of the set operators of a query and of its subqueries.
 pub fn map_set_operators(query: &mut Query, operator: &dyn Fn(SetOperator) -> SetOperator) {
     Walk { operator, ..Walk::new(&mut |_| {}) }.query(query);
@@ -168,6 +173,7 @@ struct Walk<'a> {
     then: &'a mut dyn FnMut(&mut Expr),
     on_table: Option<&'a mut dyn FnMut(&TableExprKind)>,
     on_cte: Option<&'a mut dyn FnMut(&[Ident], &Query)>,
+    on_select: Option<&'a mut dyn FnMut(&Select)>,
     operator: &'a dyn Fn(SetOperator) -> SetOperator,
     /// Names that mean queries where we are, and those that mean expressions.
     ctes: Vec<String>,
@@ -183,6 +189,7 @@ impl<'a> Walk<'a> {
             then,
             on_table: None,
             on_cte: None,
+            on_select: None,
             operator: &|op| op,
             ctes,
             aliases,
@@ -223,6 +230,9 @@ impl<'a> Walk<'a> {
     }
 
     fn select(&mut self, s: &mut Select) {
+        if let Some(then) = &mut self.on_select {
+            then(&*s);
+        }
         let (around, mut given) = (self.aliases.len(), Vec::new());
         if self.database.is_some() {
             expressions(s, &mut |e| alias_names(e, &mut given));
