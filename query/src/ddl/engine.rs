@@ -406,9 +406,9 @@ fn join_arguments(args: &[ast::Expr]) -> Result<()> {
     }
 }
 
-/// 16 for a key among the arguments of a Join table that is none of its columns.
+/// 16 for a key among the arguments of a Join table that is none of its stored columns.
 pub(super) fn join_keys(args: &[ast::Expr], columns: &[ColumnDef]) -> Result<()> {
-    let is_missing = |key: &String| !columns.iter().any(|c| *c.name == **key);
+    let is_missing = |key: &String| !columns.iter().any(|c| c.is_stored() && *c.name == **key);
     let Some(key) = args.iter().skip(2).flat_map(columns_read).find(is_missing) else { return Ok(()) };
     Err(Error::new(Code::NoSuchColumnInTable, format!("Key column ({key}) does not exist in table declaration.")))
 }
