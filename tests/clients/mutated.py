@@ -104,8 +104,8 @@ def first_disagreement(server, run, theirs):
         told = f"{statement.sql}\n{difference}"
         if statements.code_of(mine[1] or "") == 49:
             return "internal error", told
-        # A mutation that has failed stays in ClickHouse, half done.
-        if statements.code_of(wanted[1] or "") == 341:
+        # A mutation that has failed stays half done in ClickHouse, and so does an INSERT whose view has.
+        if statements.code_of(wanted[1] or "") == 341 or "while pushing to view" in (wanted[1] or ""):
             return None
         if bool(mine[1]) != bool(wanted[1]):
             return "refused here alone" if mine[1] else "answered here alone", told

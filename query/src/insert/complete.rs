@@ -10,7 +10,7 @@ use crate::expr::{Expr, ExprKind, copies, eval, may_fail, metered, repeat};
 use crate::func::{Column, EvalContext, filler};
 use crate::sql::rewrite::expanded;
 use crate::sql::{ParseOptions, parse_expression};
-use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, UInt64Array};
+use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, UInt64Array, new_empty_array};
 use arrow::buffer::BooleanBuffer;
 use arrow::datatypes::UInt8Type;
 use olly_types::batch::{Batch, to_carrier};
@@ -371,6 +371,13 @@ impl Completer {
             }
         }
         super::nested::check(&self.schema, arrays)
+    }
+
+    /// Fails where there is no conversion from a type to that of a column, whatever the values.
+    pub(super) fn converts(&self, env: &QueryEnv, from: &Type, name: &str) -> Result<()> {
+        let first = self.fronts.first().unwrap_or(self);
+        let Some(def) = first.schema.column_named(name) else { return Ok(()) };
+        first.cast(env, &new_empty_array(&from.carrier()), from, def, &mut None).map(drop)
     }
 
     /// The complete rows as they are given to another table: with the columns that it takes, by their names. A Buffer table gives

@@ -331,7 +331,7 @@ fn select(env: &Arc<QueryEnv>, writer: &mut Writer, columns: &[(String, Type)], 
         return Err(Error::new(Code::TupleSizeMismatch, text));
     }
     writer.takes_nulls(env.settings.bool_or("insert_null_as_default", true)?);
-    let (_, mut source) = stream(env, bound)?;
+    let (header, mut source) = stream(env, bound)?;
     env.shared.runtime.clone().block_on(async {
         let mut sink_rows: Vec<Block> = Vec::new();
         let mut rows = 0;
@@ -352,6 +352,10 @@ fn select(env: &Arc<QueryEnv>, writer: &mut Writer, columns: &[(String, Type)], 
         }
         write_all(writer, &mut sink_rows).await
     })?;
+    // As in ClickHouse, what would fail for any row fails without rows too.
+    if writer.written().0 == 0 {
+        header.iter().zip(columns).try_for_each(|(given, (name, _))| writer.converts(&given.ty, name))?;
+    }
     writer.end()?;
     Ok(Outcome::Done)
 }

@@ -322,6 +322,11 @@ impl Writer {
         self.completer.expect_query(takes);
     }
 
+    /// See [`Completer::converts`].
+    pub(super) fn converts(&self, from: &Type, column: &str) -> Result<()> {
+        self.completer.converts(&self.env, from, column)
+    }
+
     /// Completes and proposes rows.
     pub async fn write(&mut self, given: Given) -> Result<()> {
         let rows = given.block.rows;
