@@ -183,6 +183,8 @@ pub struct Binder<'a> {
     last: Cell<bool>,
     /// [`Scope::names_place`] of the SELECT whose FROM is bound.
     names_place: Cell<bool>,
+    /// Whether what stored rows get by their table's definition is bound (see [`Binder::as_of_table`]).
+    is_of_table: Cell<bool>,
     /// The SAMPLE behind the table that is bound.
     sample: RefCell<Option<ast::Sample>>,
     /// Whether IN may read a table of engine Set although subqueries are refused.
@@ -248,6 +250,7 @@ impl<'a> Binder<'a> {
             masked: RefCell::default(),
             last: Cell::new(false),
             names_place: Cell::new(false),
+            is_of_table: Cell::new(false),
             sample: RefCell::default(),
             reads_sets: false,
             aliases_asked: Cell::new(0),

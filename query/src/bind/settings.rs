@@ -178,9 +178,12 @@ impl Binder<'_> {
         };
         let inside = Rc::new(self.settings().as_of_server(of_calls));
         let outside = self.settings.replace(inside);
+        let around = self.is_of_table.replace(true);
         let bound = bind();
         let inside = self.settings.replace(outside);
-        if bound.is_err() && inside != self.settings() { bind() } else { bound }
+        let bound = if bound.is_err() && inside != self.settings() { bind() } else { bound };
+        self.is_of_table.set(around);
+        bound
     }
 
     /// Whether a setting that does nothing but allow something is off. It must be so for the statement too: the SETTINGS of a

@@ -72,7 +72,8 @@ impl Binder<'_> {
     /// Gives a search for tokens the arguments that the index of its text wants.
     ///
     /// # Errors
-    /// 48 where the text comes out of a subquery over a table with such an index, and where the index has a postprocessor.
+    /// 48 where the text comes out of a subquery over a table with such an index, where the index has a postprocessor, and where
+    /// ClickHouse's answer depends on its parts or its plan.
     pub(super) fn by_text_index(
         &self,
         function: &str,
@@ -82,6 +83,11 @@ impl Binder<'_> {
     ) -> Result<()> {
         let takes_tokenizer = matches!(function, "hasAllTokens" | "hasAnyTokens" | "hasPhrase");
         let ([text, _, ..], true) = (args.as_slice(), takes_tokenizer || function == "hasToken") else { return Ok(()) };
+        let changes_rows = s.forbid == Some(Clause::Mutation);
+        // No index has a say in a default or a TTL.
+        if self.is_of_table.get() || changes_rows && f.form.is_stored() {
+            return Ok(());
+        }
         let filters = matches!(s.forbid, Some(Clause::Where | Clause::Prewhere))
             && self.settings().bool_or("use_skip_indexes", true)?;
         let splits = takes_tokenizer && args.len() == 2;
@@ -97,6 +103,13 @@ impl Binder<'_> {
         if index.has_postprocessor {
             return Err(Error::unsupported(format!(
                 "{function} by the postprocessor of index {} (drop the index, or give it a preprocessor instead)",
+                index.name
+            )));
+        }
+        // ClickHouse asks the index whether none or all of a part's rows are meant, and else goes by the usual words.
+        if changes_rows && splits && index.tokenizer.is_some() {
+            return Err(Error::unsupported(format!(
+                "{function} by the tokenizer of index {} in DELETE or UPDATE (name a tokenizer as the third argument)",
                 index.name
             )));
         }
