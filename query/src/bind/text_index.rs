@@ -6,6 +6,7 @@ use super::marks::unmarked;
 use super::{Binder, Scope};
 use crate::bind::Clause;
 use crate::expr::Expr;
+use crate::func::is_same_tokenizer;
 use crate::sql::display::{format_expr, write_ident};
 use crate::sql::{ast, expression_of};
 use olly_types::port::Access;
@@ -13,6 +14,9 @@ use olly_types::schema::{IndexDef, TableSchema};
 use olly_types::{Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
+
+/// The tokenizer of a search that is given none.
+const USUAL: &[u8] = b"splitByNonAlpha";
 
 /// An index that has another tokenizer than the usual one, a preprocessor or a postprocessor.
 struct TextIndex {
@@ -36,6 +40,19 @@ impl TextIndex {
         }
     }
 
+    /// Its tokenizer, where a call of `function` that names none gets it.
+    fn tokenizer_for(&self, function: &str) -> Option<&[u8]> {
+        // A phrase is one of the usual words where the index's tokens do not follow each other.
+        let unordered = |name: &[u8]| ["array", "keyword", "sparse"].iter().any(|n| name.starts_with(n.as_bytes()));
+        self.tokenizer.as_deref().filter(|name| function != "hasToken" && !(function == "hasPhrase" && unordered(name)))
+    }
+
+    /// Whether it has the tokens that a call of `function` seeks. `named`: the tokenizer among the call's arguments.
+    fn has_tokens_of(&self, function: &str, named: Option<&[u8]>) -> bool {
+        let sought = named.or(self.tokenizer_for(function)).unwrap_or(USUAL);
+        is_same_tokenizer(sought, self.tokenizer.as_deref().unwrap_or(USUAL))
+    }
+
     fn of(index: &IndexDef) -> Option<TextIndex> {
         let kind = (index.family() == "text").then(|| expression_of(&index.kind).ok())??;
         let ast::ExprKind::Function(kind) = &kind.kind else { return None };
@@ -54,7 +71,7 @@ impl TextIndex {
                 (name.replace('`', "") + parameters).into_bytes()
             }
         };
-        let tokenizer = option("tokenizer").map(text).filter(|name| !name.starts_with(b"splitByNonAlpha"));
+        let tokenizer = option("tokenizer").map(text).filter(|name| !is_same_tokenizer(name, USUAL));
         let preprocessor = option("preprocessor").cloned();
         let has_postprocessor = option("postprocessor").is_some();
         let (name, expression) = (index.name.clone(), index.expression.clone());
@@ -95,9 +112,10 @@ impl Binder<'_> {
         let settings = self.settings();
         let ignored = settings.get("ignore_data_skipping_indices").unwrap_or_default();
         let filters_by = |i: &TextIndex| filters && !ignored.split(',').any(|n| n.trim().trim_matches('`') == i.name);
-        let matters = |i: &TextIndex| {
-            i.has_postprocessor || splits && i.tokenizer.is_some() || filters_by(i) && i.preprocessor.is_some()
-        };
+        let named = args.get(2).and_then(Expr::as_literal).and_then(Value::as_bytes).map(<[u8]>::to_vec);
+        let prepares =
+            |i: &TextIndex| filters_by(i) && i.preprocessor.is_some() && i.has_tokens_of(function, named.as_deref());
+        let matters = |i: &TextIndex| i.has_postprocessor || splits && i.tokenizer.is_some() || prepares(i);
         let Some(index) = self.index_of(text, f, &matters, s)? else { return Ok(()) };
         // In ClickHouse each token of both sides goes through it, in any clause and whatever the settings say.
         if index.has_postprocessor {
@@ -114,7 +132,7 @@ impl Binder<'_> {
             )));
         }
         let filters = filters_by(&index);
-        if let Some(preprocessor) = index.preprocessor.as_ref().filter(|_| filters) {
+        if let Some(preprocessor) = index.preprocessor.as_ref().filter(|_| prepares(&index)) {
             // Tokens in an array are taken as they are.
             let is_text = |e: &Expr| e.ty.base().is_string();
             let column = index.column();
@@ -136,10 +154,7 @@ impl Binder<'_> {
                 index.name
             )));
         }
-        // A phrase is one of the usual words where the index's tokens do not follow each other.
-        let unordered =
-            |name: &[u8]| ["array", "keyword", "sparseGrams"].iter().any(|n| name.starts_with(n.as_bytes()));
-        let tokenizer = index.tokenizer.filter(|name| splits && !(function == "hasPhrase" && unordered(name)));
+        let tokenizer = index.tokenizer_for(function).filter(|_| splits).map(<[u8]>::to_vec);
         args.extend(tokenizer.map(|name| Expr::literal(Value::bytes(name), Type::String)));
         Ok(())
     }

@@ -203,6 +203,7 @@ pub(crate) use geo_shapes::of_geometries;
 pub(crate) use logical::{meeting, truth};
 pub(crate) use pairs::have_other_units;
 pub(crate) use search::like_regex;
+pub(crate) use tokenizer::is_same_tokenizer;
 
 use crate::expr::{Expr, LambdaFn};
 use arrow::array::ArrayRef;

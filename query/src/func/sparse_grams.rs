@@ -65,7 +65,7 @@ pub const FUNCTIONS: &[[Function; 2]] = &[
 ];
 
 /// Lengths in bytes or characters.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Sizes {
     shortest: usize,
     longest: usize,

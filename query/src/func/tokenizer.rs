@@ -53,6 +53,19 @@ pub(super) enum Tokenizer {
     Whole,
 }
 
+/// Whether two texts name one tokenizer: `ngrams` and `ngrams(3)`.
+pub(crate) fn is_same_tokenizer(a: &[u8], b: &[u8]) -> bool {
+    use Tokenizer::{Between, BetweenMatches, Characters, Matches, Runs, Sparse, Whole, Words};
+    match (Tokenizer::parse(a), Tokenizer::parse(b)) {
+        (Ok(Words), Ok(Words)) | (Ok(Characters), Ok(Characters)) | (Ok(Whole), Ok(Whole)) => true,
+        (Ok(Between(x)), Ok(Between(y))) => x == y,
+        (Ok(BetweenMatches(x)), Ok(BetweenMatches(y))) | (Ok(Matches(x)), Ok(Matches(y))) => x.as_str() == y.as_str(),
+        (Ok(Runs(x)), Ok(Runs(y))) => x == y,
+        (Ok(Sparse(x)), Ok(Sparse(y))) => x == y,
+        _ => a == b,
+    }
+}
+
 impl Tokenizer {
     /// The tokenizer that the arguments from `i` on name; the usual one where there are none.
     pub fn of(call: &Call<'_>, i: usize) -> Result<Tokenizer> {
@@ -125,6 +138,14 @@ impl Tokenizer {
 
     fn named(name: &[u8], parameters: &[Value]) -> Result<Tokenizer> {
         let number = |i: usize| parameters.get(i).and_then(Value::as_i128).and_then(|n| usize::try_from(n).ok());
+        // As the indexes are called that take texts apart so.
+        let name: &[u8] = match name {
+            b"tokenbf_v1" => b"splitByNonAlpha",
+            b"ngrambf_v1" => b"ngrams",
+            b"sparse_grams" => b"sparseGrams",
+            b"unicode_word" => b"unicodeWord",
+            other => other,
+        };
         let most = match name {
             b"splitByString" | b"ngrams" => 1,
             b"splitByRegexp" => 2,
