@@ -3,6 +3,7 @@
 use super::grouping::Grouped;
 use super::in_set::{Asked, Members};
 use super::secrets::Secrets;
+use super::text_index::Searches;
 use super::{Clause, Outer, Source, Target, array_join, correlated, join, lambda, window};
 use crate::expr::Expr;
 use crate::plan::{AggCall, ColId};
@@ -100,6 +101,7 @@ pub(crate) struct Scope<'q> {
     pub in_window: bool,
     /// The clause that is being bound, if aggregates may not stand in it.
     pub forbid: Option<Clause>,
+    pub searches: Searches<'q>,
     /// arrayJoin calls to be done before the next operator: column, key, array.
     pub pending: Vec<(ColId, String, Expr)>,
     /// Correlated subqueries to be joined before the next operator.
@@ -187,6 +189,7 @@ impl<'q> Scope<'q> {
             definitions: &[],
             in_window: false,
             forbid: None,
+            searches: Searches::default(),
             random: HashMap::new(),
             pending: Vec::new(),
             attached: Vec::new(),

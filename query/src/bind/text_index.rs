@@ -1,8 +1,9 @@
 //! What an index of type `text` changes in searches for tokens. The index is only recorded, but in ClickHouse its tokenizer is that
-//! of the search, and in WHERE both sides go through its preprocessor.
+//! of the search, and where the search is a condition on the table's rows both sides go through its preprocessor.
 
 use super::lambda::Let;
 use super::marks::unmarked;
+use super::select::{alias, columns_behind};
 use super::{Binder, Scope};
 use crate::bind::Clause;
 use crate::expr::Expr;
@@ -12,6 +13,7 @@ use crate::sql::{ast, expression_of};
 use olly_types::port::Access;
 use olly_types::schema::{IndexDef, TableSchema};
 use olly_types::{Error, Result, Type, Value};
+use std::collections::HashSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -85,6 +87,68 @@ impl TextIndex {
     }
 }
 
+/// Where the searches of a SELECT stand. An index is asked only for those that AND, OR and NOT make a condition of.
+#[derive(Default)]
+pub(crate) struct Searches<'q> {
+    /// Those of WHERE and PREWHERE that are mere values: `hasToken(…) = 1`.
+    values: Vec<&'q ast::FunctionCall>,
+    /// Conditions of a HAVING that ClickHouse may ask of the rows.
+    of_groups: Vec<&'q ast::FunctionCall>,
+    /// Keys of those that went through a preprocessor in WHERE: equal calls behind it are not computed again.
+    prepared: Vec<Vec<String>>,
+}
+
+impl<'q> Searches<'q> {
+    pub(super) fn of(sel: &'q ast::Select, s: &Scope<'q>) -> Searches<'q> {
+        let mut scans = s.sources.iter().filter_map(|source| source.scan.as_ref());
+        if !scans.any(|scan| scan.borrow().snapshot.schema().indexes.iter().any(|i| i.family() == "text")) {
+            return Searches::default();
+        }
+        let (conditions, mut values) = searches_in(sel.prewhere.iter().chain(&sel.filter), s);
+        values.retain(|call| !conditions.contains(call));
+        let has_totals = s.has_sets || sel.group_by.as_ref().is_some_and(|g| g.with_totals);
+        let (of_groups, _) = searches_in(sel.having.iter().filter(|_| !has_totals), s);
+        Searches { values, of_groups, prepared: Vec::new() }
+    }
+}
+
+/// The calls that may be searches in some clauses, also behind aliases: those that are conditions, and the others.
+fn searches_in<'q>(
+    clauses: impl Iterator<Item = &'q ast::Expr>,
+    s: &Scope<'q>,
+) -> (Vec<&'q ast::FunctionCall>, Vec<&'q ast::FunctionCall>) {
+    let mut open: Vec<(&'q ast::Expr, bool)> = clauses.map(|e| (e, true)).collect();
+    let (mut conditions, mut values, mut seen) = (Vec::new(), Vec::new(), HashSet::new());
+    while let Some((e, is_condition)) = open.pop() {
+        let mut stays = false;
+        match &e.kind {
+            ast::ExprKind::Identifier(parts) => {
+                if let [name] = parts.as_slice()
+                    && seen.insert((name.value.as_str(), is_condition))
+                {
+                    open.extend(alias(&name.value, s).map(|meant| (meant, is_condition)));
+                }
+            }
+            ast::ExprKind::Function(f) if f.name.starts_with("has") && is_condition => conditions.push(&**f),
+            ast::ExprKind::Function(f) if f.name.starts_with("has") => values.push(&**f),
+            ast::ExprKind::Function(f) => stays = is_condition && is_of_conditions(f, s),
+            _ => {}
+        }
+        crate::sql::walk::for_each_child(e, &mut |child| open.push((child, stays)));
+    }
+    (conditions, values)
+}
+
+/// Whether a call joins conditions, or is gone when ClickHouse looks for an index.
+fn is_of_conditions(f: &ast::FunctionCall, s: &Scope<'_>) -> bool {
+    match (f.name.to_ascii_lowercase().as_str(), f.args.as_slice()) {
+        ("and" | "or" | "not" | "materialize" | "ifnull" | "coalesce", _) => true,
+        ("cast", [_, ty]) => format_expr(ty) == "'UInt8'",
+        ("if" | "multiif", [condition, _, _]) => columns_behind(condition, s).is_empty(),
+        _ => false,
+    }
+}
+
 impl Binder<'_> {
     /// Gives a search for tokens the arguments that the index of its text wants.
     ///
@@ -105,16 +169,31 @@ impl Binder<'_> {
         if self.is_of_table.get() || changes_rows && f.form.is_stored() {
             return Ok(());
         }
-        let filters = matches!(s.forbid, Some(Clause::Where | Clause::Prewhere))
-            && self.settings().bool_or("use_skip_indexes", true)?;
-        let splits = takes_tokenizer && args.len() == 2;
-        // An index that is ignored keeps its tokenizer.
         let settings = self.settings();
+        let uses_indexes = settings.bool_or("use_skip_indexes", true)?;
+        // An index that is ignored keeps its tokenizer.
         let ignored = settings.get("ignore_data_skipping_indices").unwrap_or_default();
-        let filters_by = |i: &TextIndex| filters && !ignored.split(',').any(|n| n.trim().trim_matches('`') == i.name);
+        let is_used = |i: &TextIndex| uses_indexes && !ignored.split(',').any(|n| n.trim().trim_matches('`') == i.name);
+        let splits = takes_tokenizer && args.len() == 2;
+        let filters = matches!(s.forbid, Some(Clause::Where | Clause::Prewhere | Clause::TableFilter));
+        let key: Vec<String> = std::iter::once(function.to_string()).chain(args.iter().map(Expr::key)).collect();
+        let is_of_groups = !s.in_aggregate
+            && s.grouped.as_ref().is_some_and(|grouped| grouped.keys.iter().any(|(own, _)| *own == text.key()));
+        let is_asked =
+            if filters { !s.searches.values.contains(&f) } else { !is_of_groups && s.searches.prepared.contains(&key) };
+        // ClickHouse's plan decides whether such a condition gets to the table.
+        let is_aggregated = text.columns().iter().any(|id| s.aggs.iter().any(|(own, ..)| own == id));
+        let may_be_asked = !f.form.is_stored()
+            && !filters
+            && (matches!(s.forbid, Some(Clause::JoinOn | Clause::ResultFilter))
+                || !is_aggregated && s.searches.of_groups.contains(&f));
         let named = args.get(2).and_then(Expr::as_literal).and_then(Value::as_bytes).map(<[u8]>::to_vec);
-        let prepares =
-            |i: &TextIndex| filters_by(i) && i.preprocessor.is_some() && i.has_tokens_of(function, named.as_deref());
+        let prepares = |i: &TextIndex| {
+            (is_asked || may_be_asked)
+                && is_used(i)
+                && i.preprocessor.is_some()
+                && i.has_tokens_of(function, named.as_deref())
+        };
         let matters = |i: &TextIndex| i.has_postprocessor || splits && i.tokenizer.is_some() || prepares(i);
         let Some(index) = self.index_of(text, f, &matters, s)? else { return Ok(()) };
         // In ClickHouse each token of both sides goes through it, in any clause and whatever the settings say.
@@ -131,8 +210,17 @@ impl Binder<'_> {
                 index.name
             )));
         }
-        let filters = filters_by(&index);
         if let Some(preprocessor) = index.preprocessor.as_ref().filter(|_| prepares(&index)) {
+            if !is_asked {
+                return Err(Error::unsupported(format!(
+                    "{function} by the preprocessor of index {} in a condition outside of WHERE",
+                    index.name
+                )));
+            }
+            // Behind a join it is computed again.
+            if s.forbid == Some(Clause::Where) && s.sources.len() == 1 {
+                s.searches.prepared.push(key);
+            }
             // Tokens in an array are taken as they are.
             let is_text = |e: &Expr| e.ty.base().is_string();
             let column = index.column();
@@ -148,7 +236,7 @@ impl Binder<'_> {
             }
         }
         // Elsewhere it depends on ClickHouse's plan whether the index's tokenizer holds.
-        if function == "hasPhrase" && splits && index.tokenizer.is_some() && !filters {
+        if function == "hasPhrase" && splits && index.tokenizer.is_some() && !(filters && is_used(&index)) {
             return Err(Error::unsupported(format!(
                 "hasPhrase by the tokenizer of index {} outside of WHERE",
                 index.name
