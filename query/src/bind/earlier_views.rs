@@ -40,7 +40,7 @@ impl Binder<'_> {
     /// Binds the query of a view, with its columns called [`as_defined`].
     pub(crate) fn query_of_view(&self, view: &TableSchema, bind: impl FnOnce() -> Result<Bound>) -> Result<Bound> {
         let before = self.tables.borrow().len();
-        let mut bound = bind()?;
+        let mut bound = self.as_of_definer(view, bind)?;
         as_defined(&mut bound.columns, view, || {
             let all = self.tables.borrow();
             let own = || all.iter().skip(before);

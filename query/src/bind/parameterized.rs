@@ -78,7 +78,7 @@ impl Binder<'_> {
         let around = self.given.replace(Some(Rc::new(values)));
         // The names that its arguments read mean nothing inside of it.
         let names = self.around.take();
-        let bound = self.indirectly(|| self.query(&query, &Rc::default()));
+        let bound = self.as_of_definer(&schema, || self.indirectly(|| self.query(&query, &Rc::default())));
         self.around.replace(names);
         self.given.replace(around);
         let (plan, mut source) = super::from::subquery_source(bound?, alias);

@@ -12,6 +12,7 @@ use crate::expr::Expr;
 use crate::plan::cut::Count;
 use crate::plan::{Bound, Plan};
 use crate::sql::ast;
+use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -183,6 +184,21 @@ impl Binder<'_> {
         let inside = self.settings.replace(outside);
         let bound = if bound.is_err() && inside != self.settings() { bind() } else { bound };
         self.is_of_table.set(around);
+        bound
+    }
+
+    /// Binds the query of a view. The reader's `additional_table_filters` do not reach into one that has a definer, but under
+    /// `readonly = 1`, where it would be the way around them.
+    pub(super) fn as_of_definer<T>(&self, view: &TableSchema, bind: impl FnOnce() -> Result<T>) -> Result<T> {
+        let has_definer = view.view.as_ref().is_some_and(|v| v.security.ends_with("SECURITY DEFINER"));
+        if !has_definer || self.env.settings.get("readonly") == Some("1") {
+            return bind();
+        }
+        let mut inside = Settings::clone(&self.settings());
+        inside.reset("additional_table_filters")?;
+        let outside = self.settings.replace(Rc::new(inside));
+        let bound = bind();
+        self.settings.replace(outside);
         bound
     }
 
