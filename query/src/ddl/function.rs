@@ -192,7 +192,7 @@ fn of_column(c: &mut ast::ColumnDef) -> impl Iterator<Item = &mut ast::Expr> {
 }
 
 fn of_index(index: &mut ast::IndexDef) -> impl Iterator<Item = &mut ast::Expr> {
-    std::iter::once(&mut index.expr).chain(index.index_type.as_mut().and_then(super::index::preprocessor))
+    std::iter::once(&mut index.expr).chain(index.index_type.iter_mut().flat_map(super::index::processors))
 }
 
 fn of_ttl(elements: &mut [ast::TtlElement]) -> impl Iterator<Item = &mut ast::Expr> {
