@@ -10,7 +10,7 @@ use crate::expr::Expr;
 use crate::func::is_same_tokenizer;
 use crate::sql::display::{format_expr, write_ident};
 use crate::sql::{ast, expression_of};
-use olly_types::port::Access;
+use olly_types::port::{Access, CatalogView};
 use olly_types::schema::{IndexDef, TableSchema};
 use olly_types::{Error, Result, Type, Value};
 use std::collections::HashSet;
@@ -99,15 +99,15 @@ pub(crate) struct Searches<'q> {
 }
 
 impl<'q> Searches<'q> {
-    pub(super) fn of(sel: &'q ast::Select, s: &Scope<'q>) -> Searches<'q> {
+    pub(super) fn of(sel: &'q ast::Select, s: &Scope<'q>, catalog: &dyn CatalogView) -> Searches<'q> {
         let mut scans = s.sources.iter().filter_map(|source| source.scan.as_ref());
         if !scans.any(|scan| scan.borrow().snapshot.schema().indexes.iter().any(|i| i.family() == "text")) {
             return Searches::default();
         }
-        let (conditions, mut values) = searches_in(sel.prewhere.iter().chain(&sel.filter), s);
+        let (conditions, mut values) = searches_in(sel.prewhere.iter().chain(&sel.filter), s, catalog);
         values.retain(|call| !conditions.contains(call));
         let has_totals = s.has_sets || sel.group_by.as_ref().is_some_and(|g| g.with_totals);
-        let (of_groups, _) = searches_in(sel.having.iter().filter(|_| !has_totals), s);
+        let (of_groups, _) = searches_in(sel.having.iter().filter(|_| !has_totals), s, catalog);
         Searches { values, of_groups, prepared: Vec::new() }
     }
 }
@@ -116,9 +116,13 @@ impl<'q> Searches<'q> {
 fn searches_in<'q>(
     clauses: impl Iterator<Item = &'q ast::Expr>,
     s: &Scope<'q>,
+    catalog: &dyn CatalogView,
 ) -> (Vec<&'q ast::FunctionCall>, Vec<&'q ast::FunctionCall>) {
     let mut open: Vec<(&'q ast::Expr, bool)> = clauses.map(|e| (e, true)).collect();
     let (mut conditions, mut values, mut seen) = (Vec::new(), Vec::new(), HashSet::new());
+    let is_lambda = |name: &str| {
+        alias(name, s).is_some_and(|e| matches!(e.kind, ast::ExprKind::Lambda(_))) || catalog.function(name).is_some()
+    };
     while let Some((e, is_condition)) = open.pop() {
         let mut stays = false;
         match &e.kind {
@@ -129,6 +133,8 @@ fn searches_in<'q>(
                     open.extend(alias(&name.value, s).map(|meant| (meant, is_condition)));
                 }
             }
+            // A user's own function is taken for one that joins conditions.
+            ast::ExprKind::Function(f) if is_lambda(&f.name) => stays = is_condition,
             ast::ExprKind::Function(f) if f.name.starts_with("has") && is_condition => conditions.push(&**f),
             ast::ExprKind::Function(f) if f.name.starts_with("has") => values.push(&**f),
             ast::ExprKind::Function(f) => stays = is_condition && is_of_conditions(f, s),
@@ -141,12 +147,33 @@ fn searches_in<'q>(
 
 /// Whether a call joins conditions, or is gone when ClickHouse looks for an index.
 fn is_of_conditions(f: &ast::FunctionCall, s: &Scope<'_>) -> bool {
+    let is = |e: &ast::Expr, truth: bool| match &e.kind {
+        ast::ExprKind::Literal(ast::Literal::Bool(own)) => *own == truth,
+        ast::ExprKind::Literal(ast::Literal::UInt(own)) => *own == u64::from(truth),
+        _ => false,
+    };
+    // `(a OR b) = 1` is `a OR b`.
+    let compares = |a: &ast::Expr, b: &ast::Expr, truth: bool| {
+        is(a, truth) && is_logical(b, s) || is(b, truth) && is_logical(a, s)
+    };
     match (f.name.to_ascii_lowercase().as_str(), f.args.as_slice()) {
         ("and" | "or" | "not" | "materialize" | "ifnull" | "coalesce", _) => true,
-        ("cast", [_, ty]) => format_expr(ty) == "'UInt8'",
+        ("cast" | "_cast", [_, ty]) => matches!(format_expr(ty).as_str(), "'UInt8'" | "'Nullable(UInt8)'"),
+        ("equals", [a, b]) => compares(a, b, true) || compares(a, b, false),
+        ("notequals", [a, b]) => compares(a, b, false),
+        ("isnotdistinctfrom", [a, b]) => compares(a, b, true),
         ("if" | "multiif", [condition, _, _]) => columns_behind(condition, s).is_empty(),
         _ => false,
     }
+}
+
+/// Whether an expression is an AND, an OR or a NOT, or the alias of one.
+fn is_logical(e: &ast::Expr, s: &Scope<'_>) -> bool {
+    let meant = match &e.kind {
+        ast::ExprKind::Identifier(parts) if parts.len() == 1 => parts.first().and_then(|name| alias(&name.value, s)),
+        _ => None,
+    };
+    matches!(&meant.unwrap_or(e).kind, ast::ExprKind::Function(f) if matches!(f.name.as_str(), "and" | "or" | "not"))
 }
 
 impl Binder<'_> {

@@ -130,7 +130,7 @@ impl Binder<'_> {
         self.settle_aliases(sel, &mut s)?;
         let replaced = sel.projection.iter().map(|e| self.replacements(e, &mut s)).collect::<Result<Vec<_>>>()?;
         s.replaced.extend(replaced.iter().flatten().copied());
-        s.searches = Searches::of(sel, &s);
+        s.searches = Searches::of(sel, &s, &*self.env.shared.catalog);
         let plan = self.filters(plan, sel, &mut s)?;
         s.forget_constant_columns();
         // Group keys before the list: aliases they use are bound without aggregates.
