@@ -205,6 +205,14 @@ def test_and_while_another_table_has_outgrown_a_limit(own, service, definition):
     assert count(server, service) == 1
 
 
+@pytest.mark.parametrize("value", ["toIPv4(any(Body))", "any(Body)", "intDiv(count(), countIf(Body = 'rare'))"])
+def test_but_not_where_an_aggregate_of_its_rows_fails_as_that_of_none(own, service, value):
+    server = own().start()
+    server.query("CREATE TABLE target (n IPv4) ENGINE = Memory")
+    server.query(f"CREATE MATERIALIZED VIEW v TO target AS SELECT {value} AS n FROM otel_logs")
+    assert post(server, "/v1/logs", logs(service, time.time_ns()).SerializeToString())[0] == 400
+
+
 def test_but_not_for_a_definition_that_its_rows_do_not_reach(own, service):
     server = own().start()
     for sql in ("CREATE TABLE rare (Body String) ENGINE = Null", "CREATE TABLE teams (team String) ENGINE = Memory",
