@@ -1,6 +1,7 @@
 //! CREATE, ATTACH and REPLACE of databases, tables and views.
 
 use super::*;
+use olly_types::Code;
 
 impl Parser<'_> {
     /// At CREATE, ATTACH or REPLACE.
@@ -163,7 +164,7 @@ impl Parser<'_> {
             t.comment = Some(self.string()?);
         }
         if t.storage.primary_key.is_some() && t.elements.as_ref().is_some_and(|e| e.primary_key.is_some()) {
-            return Err(self.message("Multiple primary keys are not allowed"));
+            return self.fail(SyntaxErrorKind::Clauses(Code::BadArguments), "Multiple primary keys are not allowed");
         }
         if matches!(t.source, CreateSource::Function(_)) && t.storage.engine.is_some() {
             return Err(self.message("A table AS a table function cannot have an ENGINE"));
