@@ -1,8 +1,8 @@
 //! `CODEC(…)` of columns: checked, recorded and shown; parts choose their own encodings.
 
 use crate::exec::QueryEnv;
-use crate::sql::ast;
 use crate::sql::display::format_expr;
+use crate::sql::{ast, expression_of};
 use olly_types::schema::ColumnDef;
 use olly_types::ty::fixed_width;
 use olly_types::{Code, Error, Result, Type};
@@ -12,6 +12,8 @@ use std::mem::discriminant;
 const GENERIC: &[&str] = &["NONE", "LZ4", "LZ4HC", "ZSTD", "Default"];
 /// Codecs that change how values are written.
 const TRANSFORMS: &[&str] = &["Delta", "DoubleDelta", "Gorilla", "T64", "FPC", "GCD", "ALP"];
+/// ClickHouse's that are not merely recorded: who asks for one that encrypts relies on it, and the others are experimental.
+const MISSING: &[&str] = &["AES_128_GCM_SIV", "AES_256_GCM_SIV", "Quantized", "ZXC"];
 /// Those for series of floats.
 const FLOATS: &[&str] = &["Gorilla", "FPC", "ALP"];
 
@@ -39,17 +41,7 @@ pub(super) fn codec_text(env: &QueryEnv, list: &[ast::Expr], ty: Option<&Type>) 
     let mut names = Vec::with_capacity(list.len());
     let mut texts = Vec::with_capacity(list.len());
     for e in list {
-        let (name, args): (&str, &[ast::Expr]) = match &e.kind {
-            ast::ExprKind::Identifier(parts) => (parts.first().map_or("", |p| p.value.as_str()), &[]),
-            ast::ExprKind::Function(f) => (&f.name, &f.args),
-            _ => return Err(Error::new(Code::SyntaxError, format!("{} is no codec", format_expr(e)))),
-        };
-        if matches!(name, "AES_128_GCM_SIV" | "AES_256_GCM_SIV") {
-            return Err(Error::unsupported(format!("codec {name}")));
-        }
-        if !GENERIC.contains(&name) && !TRANSFORMS.contains(&name) {
-            return Err(Error::new(Code::UnknownCodec, format!("Unknown codec family: {name}")));
-        }
+        let (name, args) = family(e)?;
         names.push(name);
         for value in &values {
             applies(name, args.is_empty(), value)?;
@@ -79,6 +71,33 @@ pub(super) fn codec_text(env: &QueryEnv, list: &[ast::Expr], ty: Option<&Type>) 
         sensible(&names, &text, ty.is_none() || values.iter().any(|t| t.is_float()))?;
     }
     Ok(text)
+}
+
+/// The name and the arguments of a codec that can be had.
+fn family(e: &ast::Expr) -> Result<(&str, &[ast::Expr])> {
+    let (name, args): (&str, &[ast::Expr]) = match &e.kind {
+        ast::ExprKind::Identifier(parts) => (parts.first().map_or("", |p| p.value.as_str()), &[]),
+        ast::ExprKind::Function(f) => (&f.name, &f.args),
+        _ => return Err(Error::new(Code::SyntaxError, format!("{} is no codec", format_expr(e)))),
+    };
+    if MISSING.contains(&name) {
+        return Err(Error::unsupported(format!("codec {name}")));
+    }
+    if !GENERIC.contains(&name) && !TRANSFORMS.contains(&name) {
+        return Err(Error::new(Code::UnknownCodec, format!("Unknown codec family: {name}")));
+    }
+    Ok((name, args))
+}
+
+/// Checks a table's setting that names codecs. ClickHouse reads it in capitals, and so finds no `Delta` there.
+pub(super) fn check_setting(value: &str) -> Result<()> {
+    match expression_of(&format!("CODEC({})", value.to_ascii_uppercase()))?.kind {
+        ast::ExprKind::Function(list) => list.args.iter().try_for_each(|e| {
+            let (name, args) = family(e)?;
+            arguments(name, args).map(|_| ())
+        }),
+        _ => Err(Error::new(Code::SyntaxError, format!("{value} is no codec"))),
+    }
 }
 
 /// Whether a codec is the same one for values of two types. `bare`: it has no arguments.

@@ -153,6 +153,9 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
         if s.name.ends_with("_compression_codec") && value.to_ascii_uppercase().contains("AES_") {
             return Err(Error::unsupported(format!("setting {} with a codec that encrypts", s.name)));
         }
+        if s.name.ends_with("_compression_codec") && !value.is_empty() {
+            super::codecs::check_setting(&value)?;
+        }
         let same = value == known.default
             || s.name == "disk" && value == "default"
             || value == "false" && known.default == "0"
