@@ -333,6 +333,7 @@ impl<'a> Binder<'a> {
                     scan: source.scan,
                     totals: source.totals,
                     folded: source.folded,
+                    folded_table: source.folded_table,
                     ..Source::new(alias, name, columns)
                 },
             ));

@@ -107,7 +107,10 @@ impl Binder<'_> {
         }
         let plan = self.folded(schema, plan, &offered, Reader::Query, None)?;
         let plan = self.without_expired_values(schema, plan, &offered, &mut columns)?;
-        Ok((plan, Source { folded: offered, ..Source::new(alias, name, columns) }))
+        Ok((
+            plan,
+            Source { folded: offered, folded_table: Some(Arc::clone(schema)), ..Source::new(alias, name, columns) },
+        ))
     }
 
     /// Has the `columns` of folded rows read as their defaults where they have expired. As in a merge, what was folded is what is

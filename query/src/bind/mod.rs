@@ -449,6 +449,8 @@ pub(crate) struct Source {
     pub totals: Option<TotalsBelow>,
     /// Behind FINAL, where the scan gives no more columns: the stored ones that the rows have, hidden ones too.
     pub folded: Vec<(ColumnId, crate::plan::Col)>,
+    /// Behind FINAL, the table whose rows were folded.
+    pub folded_table: Option<Arc<olly_types::schema::TableSchema>>,
 }
 
 impl Source {
@@ -466,6 +468,7 @@ impl Source {
             equal: Vec::new(),
             totals: None,
             folded: Vec::new(),
+            folded_table: None,
         }
     }
 

@@ -3,14 +3,14 @@
 
 use super::lambda::Let;
 use super::marks::unmarked;
-use super::select::{alias, columns_behind};
-use super::{Binder, Scope};
+use super::select::alias;
+use super::{Binder, Scope, Source};
 use crate::bind::Clause;
 use crate::expr::Expr;
 use crate::func::is_same_tokenizer;
 use crate::sql::display::{format_expr, write_ident};
 use crate::sql::{ast, expression_of};
-use olly_types::port::{Access, CatalogView};
+use olly_types::port::Access;
 use olly_types::schema::{IndexDef, TableSchema};
 use olly_types::{Error, Result, Type, Value};
 use std::collections::HashSet;
@@ -27,6 +27,8 @@ struct TextIndex {
     tokenizer: Option<Vec<u8>>,
     preprocessor: Option<ast::Expr>,
     has_postprocessor: bool,
+    /// Its table is read with FINAL.
+    is_final: bool,
 }
 
 impl TextIndex {
@@ -83,97 +85,53 @@ impl TextIndex {
             tokenizer,
             preprocessor,
             has_postprocessor,
+            is_final: false,
         })
     }
 }
 
-/// Where the searches of a SELECT stand. An index is asked only for those that AND, OR and NOT make a condition of.
+/// The table that a source reads, with FINAL or without.
+fn table_of(source: &Source) -> Option<Arc<TableSchema>> {
+    let scanned = source.scan.as_ref().map(|scan| Arc::clone(scan.borrow().snapshot.schema()));
+    scanned.or_else(|| source.folded_table.clone())
+}
+
+/// What is known of the searches of a SELECT beyond the clause that is bound.
 #[derive(Default)]
 pub(crate) struct Searches<'q> {
-    /// Those of WHERE and PREWHERE that are mere values: `hasToken(…) = 1`.
-    values: Vec<&'q ast::FunctionCall>,
-    /// Conditions of a HAVING that ClickHouse may ask of the rows.
+    /// The calls in a HAVING that ClickHouse may ask of the rows.
     of_groups: Vec<&'q ast::FunctionCall>,
     /// Keys of those that went through a preprocessor in WHERE: equal calls behind it are not computed again.
     prepared: Vec<Vec<String>>,
 }
 
 impl<'q> Searches<'q> {
-    pub(super) fn of(sel: &'q ast::Select, s: &Scope<'q>, catalog: &dyn CatalogView) -> Searches<'q> {
-        let mut scans = s.sources.iter().filter_map(|source| source.scan.as_ref());
-        if !scans.any(|scan| scan.borrow().snapshot.schema().indexes.iter().any(|i| i.family() == "text")) {
-            return Searches::default();
-        }
-        let (conditions, mut values) = searches_in(sel.prewhere.iter().chain(&sel.filter), s, catalog);
-        values.retain(|call| !conditions.contains(call));
+    pub(super) fn of(sel: &'q ast::Select, s: &Scope<'q>) -> Searches<'q> {
         let has_totals = s.has_sets || sel.group_by.as_ref().is_some_and(|g| g.with_totals);
-        let (of_groups, _) = searches_in(sel.having.iter().filter(|_| !has_totals), s, catalog);
-        Searches { values, of_groups, prepared: Vec::new() }
+        let has_index = |table: Arc<TableSchema>| table.indexes.iter().any(|i| i.family() == "text");
+        let having = sel.having.iter().filter(|_| !has_totals && s.sources.iter().filter_map(table_of).any(has_index));
+        Searches { of_groups: calls_in(having.collect(), s), prepared: Vec::new() }
     }
 }
 
-/// The calls that may be searches in some clauses, also behind aliases: those that are conditions, and the others.
-fn searches_in<'q>(
-    clauses: impl Iterator<Item = &'q ast::Expr>,
-    s: &Scope<'q>,
-    catalog: &dyn CatalogView,
-) -> (Vec<&'q ast::FunctionCall>, Vec<&'q ast::FunctionCall>) {
-    let mut open: Vec<(&'q ast::Expr, bool)> = clauses.map(|e| (e, true)).collect();
-    let (mut conditions, mut values, mut seen) = (Vec::new(), Vec::new(), HashSet::new());
-    let is_lambda = |name: &str| {
-        alias(name, s).is_some_and(|e| matches!(e.kind, ast::ExprKind::Lambda(_))) || catalog.function(name).is_some()
-    };
-    while let Some((e, is_condition)) = open.pop() {
-        let mut stays = false;
+/// The calls in some expressions, also behind aliases.
+fn calls_in<'q>(mut open: Vec<&'q ast::Expr>, s: &Scope<'q>) -> Vec<&'q ast::FunctionCall> {
+    let (mut calls, mut seen) = (Vec::new(), HashSet::new());
+    while let Some(e) = open.pop() {
         match &e.kind {
             ast::ExprKind::Identifier(parts) => {
                 if let [name] = parts.as_slice()
-                    && seen.insert((name.value.as_str(), is_condition))
+                    && seen.insert(name.value.as_str())
                 {
-                    open.extend(alias(&name.value, s).map(|meant| (meant, is_condition)));
+                    open.extend(alias(&name.value, s));
                 }
             }
-            // A user's own function is taken for one that joins conditions.
-            ast::ExprKind::Function(f) if is_lambda(&f.name) => stays = is_condition,
-            ast::ExprKind::Function(f) if f.name.starts_with("has") && is_condition => conditions.push(&**f),
-            ast::ExprKind::Function(f) if f.name.starts_with("has") => values.push(&**f),
-            ast::ExprKind::Function(f) => stays = is_condition && is_of_conditions(f, s),
+            ast::ExprKind::Function(f) => calls.push(&**f),
             _ => {}
         }
-        crate::sql::walk::for_each_child(e, &mut |child| open.push((child, stays)));
+        crate::sql::walk::for_each_child(e, &mut |child| open.push(child));
     }
-    (conditions, values)
-}
-
-/// Whether a call joins conditions, or is gone when ClickHouse looks for an index.
-fn is_of_conditions(f: &ast::FunctionCall, s: &Scope<'_>) -> bool {
-    let is = |e: &ast::Expr, truth: bool| match &e.kind {
-        ast::ExprKind::Literal(ast::Literal::Bool(own)) => *own == truth,
-        ast::ExprKind::Literal(ast::Literal::UInt(own)) => *own == u64::from(truth),
-        _ => false,
-    };
-    // `(a OR b) = 1` is `a OR b`.
-    let compares = |a: &ast::Expr, b: &ast::Expr, truth: bool| {
-        is(a, truth) && is_logical(b, s) || is(b, truth) && is_logical(a, s)
-    };
-    match (f.name.to_ascii_lowercase().as_str(), f.args.as_slice()) {
-        ("and" | "or" | "not" | "materialize" | "ifnull" | "coalesce", _) => true,
-        ("cast" | "_cast", [_, ty]) => matches!(format_expr(ty).as_str(), "'UInt8'" | "'Nullable(UInt8)'"),
-        ("equals", [a, b]) => compares(a, b, true) || compares(a, b, false),
-        ("notequals", [a, b]) => compares(a, b, false),
-        ("isnotdistinctfrom", [a, b]) => compares(a, b, true),
-        ("if" | "multiif", [condition, _, _]) => columns_behind(condition, s).is_empty(),
-        _ => false,
-    }
-}
-
-/// Whether an expression is an AND, an OR or a NOT, or the alias of one.
-fn is_logical(e: &ast::Expr, s: &Scope<'_>) -> bool {
-    let meant = match &e.kind {
-        ast::ExprKind::Identifier(parts) if parts.len() == 1 => parts.first().and_then(|name| alias(&name.value, s)),
-        _ => None,
-    };
-    matches!(&meant.unwrap_or(e).kind, ast::ExprKind::Function(f) if matches!(f.name.as_str(), "and" | "or" | "not"))
+    calls
 }
 
 impl Binder<'_> {
@@ -198,16 +156,20 @@ impl Binder<'_> {
         }
         let settings = self.settings();
         let uses_indexes = settings.bool_or("use_skip_indexes", true)?;
+        let also_if_final = settings.bool_or("use_skip_indexes_if_final", true)?;
         // An index that is ignored keeps its tokenizer.
         let ignored = settings.get("ignore_data_skipping_indices").unwrap_or_default();
-        let is_used = |i: &TextIndex| uses_indexes && !ignored.split(',').any(|n| n.trim().trim_matches('`') == i.name);
+        let is_used = |i: &TextIndex| {
+            uses_indexes
+                && (also_if_final || !i.is_final)
+                && !ignored.split(',').any(|n| n.trim().trim_matches('`') == i.name)
+        };
         let splits = takes_tokenizer && args.len() == 2;
         let filters = matches!(s.forbid, Some(Clause::Where | Clause::Prewhere | Clause::TableFilter));
         let key: Vec<String> = std::iter::once(function.to_string()).chain(args.iter().map(Expr::key)).collect();
         let is_of_groups = !s.in_aggregate
             && s.grouped.as_ref().is_some_and(|grouped| grouped.keys.iter().any(|(own, _)| *own == text.key()));
-        let is_asked =
-            if filters { !s.searches.values.contains(&f) } else { !is_of_groups && s.searches.prepared.contains(&key) };
+        let is_asked = filters || !is_of_groups && s.searches.prepared.contains(&key);
         // ClickHouse's plan decides whether such a condition gets to the table.
         let is_aggregated = text.columns().iter().any(|id| s.aggs.iter().any(|(own, ..)| own == id));
         let may_be_asked = !f.form.is_stored()
@@ -291,15 +253,24 @@ impl Binder<'_> {
         };
         let schema = |scan: &Rc<std::cell::RefCell<crate::plan::Scan>>| Arc::clone(scan.borrow().snapshot.schema());
         for table in 0..s.sources.len() {
-            let Some(scan) = s.sources.get(table).and_then(|source| source.scan.as_ref()) else { continue };
-            let own = schema(scan);
-            let map = map_of(&unmarked(itself(text)), &scan.borrow()).or_else(|| written.clone());
+            let Some(source) = s.sources.get(table) else { continue };
+            let Some(own) = table_of(source) else { continue };
+            let is_final = source.folded_table.is_some();
+            let map = source.scan.as_ref().and_then(|scan| map_of(&unmarked(itself(text)), &scan.borrow()));
+            let map = map.or_else(|| written.clone());
             let all_values = map.map(|map| format!("mapValues({map})"));
-            for index in TextIndex::all(&own).filter(matters) {
+            for index in TextIndex::all(&own).map(|index| TextIndex { is_final, ..index }).filter(matters) {
                 if all_values.as_ref() == Some(&index.expression)
                     || self.table_expression(table, &index.name, &index.expression, s)?.key()
                         == unmarked(itself(text)).key()
                 {
+                    // ClickHouse asks the index of each row that another is made of, and takes one of the answers.
+                    if is_final && matches!(own.engine.folding(), Some(folding) if folding.makes_rows()) {
+                        return Err(Error::unsupported(format!(
+                            "{} by index {} under FINAL of a table whose engine makes one row of several",
+                            f.name, index.name
+                        )));
+                    }
                     return Ok(Some(index));
                 }
             }

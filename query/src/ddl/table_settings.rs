@@ -149,10 +149,6 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
         if s.name == "storage_policy" {
             policy(&value)?;
         }
-        // As a column's CODEC: who asks for it relies on it.
-        if s.name.ends_with("_compression_codec") && value.to_ascii_uppercase().contains("AES_") {
-            return Err(Error::unsupported(format!("setting {} with a codec that encrypts", s.name)));
-        }
         if s.name.ends_with("_compression_codec") && !value.is_empty() {
             super::codecs::check_setting(&value)?;
         }

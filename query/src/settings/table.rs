@@ -489,7 +489,7 @@ pub const SETTINGS: &[Setting] = &[
     row("use_skip_indexes", Bool, "Bool", "1", Works, "Use data skipping indexes during query execution"),
     row("use_skip_indexes_for_disjunctions", Bool, "Bool", "1", Accepted, "Evaluate WHERE filters with mixed AND and OR conditions using skip indexes"),
     row("use_skip_indexes_for_top_k", Bool, "Bool", "1", Accepted, "Enable using data skipping indexes for TopK filtering"),
-    row("use_skip_indexes_if_final", Bool, "Bool", "1", Accepted, "Controls whether skipping indexes are used when executing a query with the FINAL modifier"),
+    row("use_skip_indexes_if_final", Bool, "Bool", "1", Works, "Controls whether skipping indexes are used when executing a query with the FINAL modifier"),
     row("use_skip_indexes_on_data_read", Bool, "Bool", "1", Accepted, "Enable using data skipping indexes during data reading"),
     row("use_structure_from_insertion_table_in_table_functions", UInt, "UInt64", "2", Works, "INSERT SELECT reads a file without a structure as the columns that it fills; 0: with the structure that is inferred"),
     row("use_uncompressed_cache", Bool, "Bool", "0", Accepted, "Whether to use a cache of uncompressed blocks"),

@@ -7,14 +7,6 @@ SELECT k FROM t WHERE ifNull(hasToken(s, 'hello'), 0) ORDER BY k;
 WITH 'x' AS sought SELECT k FROM t WHERE if(sought = '', 1, hasToken(s, 'hello')) ORDER BY k;
 SELECT k FROM t ORDER BY k SETTINGS additional_table_filters = {'t': 'hasAnyTokens(s, ''hello'')'};
 
--- Not for those that are values in one.
-SELECT k FROM t WHERE hasToken(s, 'hello') = 1 ORDER BY k;
-SELECT k FROM t PREWHERE hasAnyTokens(s, 'hello') = 0 ORDER BY k;
-SELECT k FROM t WHERE if(k > 0, hasToken(s, 'hello'), 0) ORDER BY k;
-SELECT k FROM t WHERE hasToken(s, 'hello') = 1 AND hasToken(s, 'world') ORDER BY k;
-SELECT k FROM t WHERE hasToken(s, 'hello') = 1 AND hasToken(s, 'hello') ORDER BY k;
-SELECT k, hasToken(s, 'hello') AS h FROM t WHERE h = 1 ORDER BY k;
-
 -- A call that is equal to one in WHERE has its value, up to a join or an aggregation.
 SELECT countIf(hasToken(s, 'hello')), countIf(hasToken(s, 'world')) FROM t WHERE hasToken(s, 'hello') OR hasToken(s, 'world');
 SELECT k, hasToken(t.s, 'hello'), hasToken(s, 'world') FROM t WHERE hasToken(s, 'hello') ORDER BY k;

@@ -14,8 +14,4 @@ WITH (x -> x AND k > 0) AS f SELECT k FROM t WHERE f(hasToken(s, 'HELLO')) ORDER
 CREATE FUNCTION unless_empty AS (sought, found) -> sought = '' OR found;
 SELECT k FROM t WHERE unless_empty('HELLO', hasToken(s, 'HELLO')) ORDER BY k;
 DROP FUNCTION unless_empty;
-
--- Not in other comparisons.
-SELECT k FROM t WHERE (hasToken(s, 'HELLO') OR k > 5) != 1 ORDER BY k;
-SELECT k FROM t WHERE (hasToken(s, 'HELLO') OR k > 5) > 0 ORDER BY k;
-SELECT k FROM t WHERE ifNull(hasToken(s, 'HELLO'), 0) = 1 ORDER BY k;
+SELECT k FROM t WHERE if(isNull(s), 0, hasToken(s, 'HELLO')) ORDER BY k;

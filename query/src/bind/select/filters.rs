@@ -168,7 +168,7 @@ pub(in crate::bind) fn alias<'q>(name: &str, s: &Scope<'q>) -> Option<&'q ast::E
 }
 
 /// The names of the columns that an expression reads, itself or through aliases.
-pub(in crate::bind) fn columns_behind(e: &ast::Expr, s: &Scope<'_>) -> Vec<String> {
+fn columns_behind(e: &ast::Expr, s: &Scope<'_>) -> Vec<String> {
     let (mut open, mut seen, mut columns) = (columns_read(e), HashSet::new(), Vec::new());
     while let Some(name) = open.pop() {
         let Some(meant) = alias(&name, s) else {

@@ -19,7 +19,7 @@ mod range;
 mod windows;
 
 pub(in crate::bind) use aggregation::join_arrays;
-pub(in crate::bind) use filters::{alias, columns_behind, filter, with};
+pub(in crate::bind) use filters::{alias, filter, with};
 pub(in crate::bind) use order::sort_keys;
 pub(in crate::bind) use output::limited_to;
 
@@ -130,7 +130,7 @@ impl Binder<'_> {
         self.settle_aliases(sel, &mut s)?;
         let replaced = sel.projection.iter().map(|e| self.replacements(e, &mut s)).collect::<Result<Vec<_>>>()?;
         s.replaced.extend(replaced.iter().flatten().copied());
-        s.searches = Searches::of(sel, &s, &*self.env.shared.catalog);
+        s.searches = Searches::of(sel, &s);
         let plan = self.filters(plan, sel, &mut s)?;
         s.forget_constant_columns();
         // Group keys before the list: aliases they use are bound without aggregates.

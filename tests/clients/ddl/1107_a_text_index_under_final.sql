@@ -1,0 +1,34 @@
+-- The tokenizer and the preprocessor of a text index hold under FINAL too.
+CREATE TABLE r (k UInt8, s String, INDEX i s TYPE text(tokenizer = splitByNonAlpha, preprocessor = lower(s))) ENGINE = ReplacingMergeTree ORDER BY k;
+CREATE TABLE g (k UInt8, s String, INDEX i s TYPE text(tokenizer = ngrams(3))) ENGINE = ReplacingMergeTree ORDER BY k;
+SYSTEM STOP MERGES r;
+SYSTEM STOP MERGES g;
+INSERT INTO r VALUES (1, 'Foo bar'), (2, 'foo'), (3, 'x'), (4, 'FOO');
+INSERT INTO r VALUES (2, 'y'), (3, 'fOO z');
+INSERT INTO g VALUES (1, 'abcdef'), (2, 'bcd');
+INSERT INTO g VALUES (2, 'x'), (3, 'zbcd');
+SELECT k FROM r FINAL WHERE hasToken(s, 'FOO') ORDER BY k;
+SELECT k FROM r FINAL WHERE NOT hasToken(s, 'FOO') ORDER BY k;
+SELECT k FROM r FINAL WHERE hasToken(s, 'FOO') = 1 ORDER BY k;
+SELECT k FROM r FINAL WHERE hasToken(s, 'FOO') OR k = 2 ORDER BY k;
+SELECT k FROM r FINAL PREWHERE hasToken(s, 'FOO') ORDER BY k;
+SELECT k, hasToken(s, 'FOO') FROM r FINAL ORDER BY k;
+SELECT k, hasToken(s, 'FOO') FROM r FINAL WHERE hasToken(s, 'FOO') ORDER BY k;
+SELECT k FROM r FINAL WHERE hasAllTokens(s, 'FOO BAR') ORDER BY k;
+SELECT k FROM r FINAL WHERE hasAnyTokens(s, ['FOO', 'z']) ORDER BY k;
+SELECT k FROM r FINAL WHERE hasPhrase(s, 'FOO BAR') ORDER BY k;
+SELECT k FROM r FINAL WHERE hasToken(s, 'FOO') ORDER BY k SETTINGS use_skip_indexes_if_final = 0;
+SELECT k FROM r FINAL WHERE hasToken(s, 'FOO') ORDER BY k SETTINGS use_skip_indexes = 0;
+SELECT k FROM r WHERE hasToken(s, 'FOO') ORDER BY k SETTINGS use_skip_indexes_if_final = 0;
+SELECT k FROM r WHERE hasToken(s, 'FOO') ORDER BY k SETTINGS final = 1;
+SELECT count() FROM r FINAL WHERE hasToken(s, 'FOO');
+SELECT k FROM g FINAL WHERE hasAllTokens(s, 'bcd') ORDER BY k;
+SELECT k FROM g FINAL WHERE hasAllTokens(s, 'bcd') ORDER BY k SETTINGS use_skip_indexes_if_final = 0;
+SELECT k, hasAllTokens(s, 'bcd') FROM g FINAL ORDER BY k;
+SELECT k FROM g FINAL WHERE hasPhrase(s, 'bcde') ORDER BY k;
+SELECT k FROM r FINAL JOIN numbers(9) n ON k = number WHERE hasToken(s, 'FOO') ORDER BY k;
+SELECT k FROM r FINAL PREWHERE hasToken(s, 'FOO') ORDER BY k SETTINGS use_skip_indexes_if_final = 0;
+CREATE TABLE u (k UInt8, v UInt8, s String, INDEX i s TYPE text(tokenizer = splitByNonAlpha, preprocessor = lower(s))) ENGINE = SummingMergeTree ORDER BY k;
+INSERT INTO u VALUES (1, 1, 'Foo bar');
+-- ours: makes one row of several
+SELECT * FROM u FINAL WHERE hasToken(s, 'FOO');
