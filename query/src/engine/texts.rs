@@ -17,6 +17,8 @@ impl Settings {
         let bad = |name: &str, value: &str| {
             Err(Error::new(Code::BadArguments, format!("Unexpected value of setting {name}: '{value}'")))
         };
+        let both = self.bool_or("cast_ipv4_ipv6_default_on_conversion_error", false)?;
+        let or_default = |name: &str| self.bool_or(name, false).map(|own| own || both);
         Ok(TextOptions {
             dates_alone: false,
             times_in_range: self.get("date_time_overflow_behavior") == Some("throw"),
@@ -64,8 +66,8 @@ impl Settings {
             shown: self.shown()?,
             json_input: self.json_input()?,
             enum_as_number: false,
-            default_ipv4: self.bool_or("input_format_ipv4_default_on_conversion_error", false)?,
-            default_ipv6: self.bool_or("input_format_ipv6_default_on_conversion_error", false)?,
+            default_ipv4: or_default("input_format_ipv4_default_on_conversion_error")?,
+            default_ipv6: or_default("input_format_ipv6_default_on_conversion_error")?,
             padded_ipv6: true,
         })
     }

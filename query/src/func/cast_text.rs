@@ -78,7 +78,7 @@ pub(super) fn parse(
                 continue;
             }
             match on_error {
-                OnError::Fail if context.modes.addresses_or_default && matches!(to, Type::Ipv4 | Type::Ipv6) => {
+                OnError::Fail if context.casts_to_default(to) => {
                     out.append_default();
                 }
                 OnError::Fail => return Err(unread(e, text, to)),

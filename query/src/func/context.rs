@@ -2,6 +2,7 @@
 
 use super::{compiled, running, time_series_tags};
 use olly_types::{Result, Type, UnixNanos};
+use std::borrow::Cow;
 use std::sync::{Arc, LazyLock};
 
 /// Settings and facts of a query that functions may look at.
@@ -138,6 +139,19 @@ impl EvalContext {
     pub fn without_formats(&self) -> EvalContext {
         let formats = olly_types::text::TextOptions { zone: self.formats.zone, ..Default::default() };
         EvalContext { formats: Arc::new(formats), ..self.clone() }
+    }
+    /// Whether CAST gives the default for a text that is no address of this type.
+    pub fn casts_to_default(&self, ty: &Type) -> bool {
+        *ty == Type::Ipv4 && self.formats.default_ipv4 || *ty == Type::Ipv6 && self.formats.default_ipv6
+    }
+    /// For what is no CAST in ClickHouse, and so fails for a text that is no address.
+    pub fn with_strict_addresses(&self) -> Cow<'_, EvalContext> {
+        if !self.formats.default_ipv4 && !self.formats.default_ipv6 {
+            return Cow::Borrowed(self);
+        }
+        let mut formats = olly_types::text::TextOptions::clone(&self.formats);
+        (formats.default_ipv4, formats.default_ipv6) = (false, false);
+        Cow::Owned(EvalContext { formats: Arc::new(formats), ..self.clone() })
     }
     /// The type of a stored column in this query: one without a zone is in the server's, whatever the session's is.
     pub fn stored_type(&self, ty: &Type) -> Type {

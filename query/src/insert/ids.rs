@@ -37,6 +37,8 @@ const CONVERSIONS: &[&str] = &[
     "date_time_output_format",
     "date_time_overflow_behavior",
     "decimal_check_overflow",
+    "input_format_ipv4_default_on_conversion_error",
+    "input_format_ipv6_default_on_conversion_error",
     "session_timezone",
 ];
 

@@ -306,6 +306,10 @@ impl Fields {
             let Err(e) = parse_text(text, &target.ty, &self.context.formats, &mut target.builder) else {
                 return Ok(());
             };
+            if !is_nullable && self.context.casts_to_default(base) {
+                target.builder.append_default();
+                return Ok(());
+            }
             // What is no such value is a text to convert, and gives NULL; but for words of a list, and long decimals.
             let is_wrong = matches!(base, Type::Bool | Type::Enum8(_) | Type::Enum16(_))
                 || e.code == Code::ArgumentOutOfBound && matches!(base, Type::Decimal(..));

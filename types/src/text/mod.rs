@@ -122,7 +122,8 @@ pub struct TextOptions {
     pub enum_as_number: bool,
     /// Behind a date nothing may follow: formats take no time for one, casts do.
     pub dates_alone: bool,
-    /// `input_format_ipv4_default_on_conversion_error`, and the one of IPv6.
+    /// `input_format_ipv4_default_on_conversion_error`, and the one of IPv6, or that of casts for both. Whatever their names say, they
+    /// hold for CAST and so for VALUES, and for no other format.
     pub default_ipv4: bool,
     pub default_ipv6: bool,
     /// An IPv4 that stands for an IPv6 may have zeros before its later numbers: formats take these, casts do not.

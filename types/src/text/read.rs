@@ -193,14 +193,8 @@ fn scalar(text: &[u8], ty: &Type, options: &TextOptions, out: &mut ColumnBuilder
             out.append_int(ticks)
         }
         Type::Uuid => out.append_bytes(&super::parse_uuid(text)?),
-        Type::Ipv4 => match super::net::parse_padded_ipv4(text) {
-            Err(_) if options.default_ipv4 => out.append_int(0),
-            read => out.append_int(i128::from(read?)),
-        },
-        Type::Ipv6 => match super::net::parse_ipv6_value(text, options.padded_ipv6) {
-            Err(_) if options.default_ipv6 => out.append_bytes(&[0; 16]),
-            read => out.append_bytes(&read?),
-        },
+        Type::Ipv4 => out.append_int(i128::from(super::net::parse_padded_ipv4(text)?)),
+        Type::Ipv6 => out.append_bytes(&super::net::parse_ipv6_value(text, options.padded_ipv6)?),
         Type::Enum8(_) | Type::Enum16(_) if options.enum_as_number => out.append_int(numbered(text, ty)?),
         Type::Enum8(_) | Type::Enum16(_) => out.append_int(member(text, ty)?),
         Type::Bool => match own_bool(text, options).or_else(|| parse_bool(text)) {
