@@ -104,7 +104,8 @@ impl Writer for Csv {
 
     fn end(&mut self, summary: &Summary, out: &mut Vec<u8>) -> Result<()> {
         for block in [&summary.totals, &summary.extremes].into_iter().flatten() {
-            self.line_end(out);
+            // In ClickHouse the empty line has no carriage return, whatever the others have.
+            out.push(b'\n');
             self.block(block, out)?;
         }
         Ok(())

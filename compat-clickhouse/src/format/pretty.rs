@@ -108,9 +108,9 @@ impl Pretty {
         let o = &self.options.pretty;
         let columns = printers(block, &self.options)?;
         let right: Vec<bool> = block.columns.iter().map(|(_, t, _)| right_aligned(t)).collect();
-        // A value alone is shown whole.
+        // A value alone is shown whole, as all are under a width of 0.
         let alone = all == 1 && block.columns.len() == 1 && !o.cut_single_value;
-        let most = if alone { usize::MAX } else { o.max_value_width };
+        let most = if alone || o.max_value_width == 0 { usize::MAX } else { o.max_value_width };
         let number = |i: usize| match cut {
             Some((before, next)) if i >= before => next + (i - before) as u64,
             _ => i as u64 + 1,

@@ -29,6 +29,8 @@ PRETTY_ROWS = [r"SELECT 1234567 AS a, 'x ' AS b, NULL AS c, 'a\nb' AS d, -12345.
 
 METRIC = "SELECT * FROM values('name String, type String, help String, labels Map(String, String), value Float64, timestamp Int64', {})"
 OTHERS = [
+    *((f"SELECT 1 AS a GROUP BY a WITH TOTALS SETTINGS extremes=1, output_format_{name.lower()}_crlf_end_of_line=1", name) for name in ("TSV", "CSV")),
+    ("SELECT 12345 AS a, 'abcdef' AS b SETTINGS output_format_pretty_max_value_width=0", "PrettyCompact"),
     ("SELECT number FROM numbers(3)", "Npy"), ("SELECT toString(number * 100) FROM numbers(3)", "Npy"), ("SELECT [[1.5, 2.5]] FROM numbers(2)", "Npy"), ("SELECT 'x' WHERE 0", "Npy"),
     ("SELECT [1, 2] AS a, map('k', [1, 2]) AS b, [[1, 2], [3]] AS c, (1, [2, 3]) AS d, 'a' AS e", "HiveText"),
     (METRIC.format("('a', 'counter', 'Help a', map('method', 'get', 'code', '200'), 5, 100), ('a', 'counter', 'Help a', map('method', 'post'), 6, 0), ('b', '', '', map(), 1.5, 0)"), "Prometheus"),
