@@ -8,7 +8,7 @@ use crate::exec::QueryEnv;
 use crate::sql::ast::{self, ExprKind, Literal};
 use crate::sql::display::format_expr;
 use crate::sql::expression_of;
-use olly_types::schema::{ColumnDef, IndexDef, TableSchema};
+use olly_types::schema::{ColumnDef, DefaultKind, IndexDef, TableSchema};
 use olly_types::{Code, Error, Result, Type};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -96,7 +96,9 @@ pub(super) fn index(
     if i.granularity == Some(0) {
         return Err(bad("Index GRANULARITY must be a positive integer"));
     }
-    let mut checked = types(env, &i.expr, columns).and_then(|types| check(&family, &kind.args, &types));
+    let is_read = |c: &&ColumnDef| c.default_kind != DefaultKind::Ephemeral || env.is_copying_definition;
+    let columns: Vec<ColumnDef> = columns.iter().filter(is_read).cloned().collect();
+    let mut checked = types(env, &i.expr, &columns).and_then(|types| check(&family, &kind.args, &types));
     if family == "text" && !env.is_copying_definition {
         checked = checked.and_then(|()| names_tokenizer(&kind.args));
     }

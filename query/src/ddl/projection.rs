@@ -69,7 +69,7 @@ pub(super) fn add(env: &Arc<QueryEnv>, t: &mut TableSchema, p: &ast::ProjectionD
     Ok(())
 }
 
-/// Its ORDER BY is a sorting key. A number there is the place of a column.
+/// Its ORDER BY is a sorting key. A number there is a constant, not the place of a column.
 fn check_order(env: &Arc<QueryEnv>, t: &TableSchema, p: &ast::ProjectionDef) -> Result<()> {
     let ast::ProjectionBody::Query(select) = &p.body else { return Ok(()) };
     let (keys, columns) = (sorting_key(select), crate::bind::visible(&t.columns));
@@ -88,8 +88,7 @@ fn check_order(env: &Arc<QueryEnv>, t: &TableSchema, p: &ast::ProjectionDef) -> 
                 format!("Sorting key cannot contain the non-deterministic function {name}"),
             ));
         }
-        let is_place = matches!(key.kind, ast::ExprKind::Literal(ast::Literal::UInt(_)));
-        if !is_place && Binder::new(env, None).standalone(whole, &columns).is_ok_and(|e| e.as_literal().is_some()) {
+        if Binder::new(env, None).standalone(whole, &columns).is_ok_and(|e| e.as_literal().is_some()) {
             return Err(Error::new(
                 Code::IllegalColumn,
                 format!("Sorting key cannot contain constants: {}", format_expr(key)),

@@ -392,7 +392,12 @@ impl Completer {
             };
             is_taken.then(|| (own.name.to_string(), own.ty.clone(), array))
         };
-        let columns = self.complete(env, given)?.into_iter().filter_map(taken).collect();
+        let columns: Vec<_> = self.complete(env, given)?.into_iter().filter_map(taken).collect();
+        // ClickHouse acknowledges such rows, and drops them later.
+        if columns.is_empty() && self.schema.engine == Engine::Buffer {
+            let (own, theirs) = (self.schema.table_ref(), table.table_ref());
+            return Err(Error::new(Code::NoSuchColumnInTable, format!("{own} has no column in common with {theirs}")));
+        }
         Ok(Block { columns, rows: given.block.rows }.into())
     }
 
