@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # cargo-deny of one pinned version, built from its crate into the cache folder when it is missing; then run with the arguments.
 set -euo pipefail
-VERSION=0.20.2
+VERSION=0.22.3
 ROOT=${XDG_CACHE_HOME:-$HOME/.cache}/ollystack/tools
 BIN=$ROOT/bin/cargo-deny
 if ! "$BIN" --version 2>/dev/null | grep -qF " $VERSION"; then

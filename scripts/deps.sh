@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# make deps: what the client tests need beyond Rust, gcc, make, Python 3 and apt. Nothing is asked, nothing is left outside
+# make deps: what the client tests need beyond Rust, gcc, make, Python and apt. Nothing is asked, nothing is left outside
 # the target folder unless apt runs as root. What cannot be had is named loudly on the last lines and in $TOOLS/missing.
 #
 # Result: $TARGET/tools/env.sh with OLLY_PYTHON, OLLY_CLICKHOUSE_CLIENT, OLLY_CURL (empty = not to be had).
@@ -89,23 +89,34 @@ fi
 VENV=$TOOLS/venv
 REQ=tests/clients/requirements.txt
 PYTHON=$VENV/bin/python
-if ! cmp -s "$REQ" "$VENV/requirements.done"; then
-    say "making the Python environment ($(command -v python3 || echo 'no python3'))"
+# chDB has no build for a later Python.
+VERSION=$(cat .python-version)
+BASE=
+for name in "python$VERSION" python3; do
+    [[ $("$name" --version 2>/dev/null) = "Python $VERSION."* ]] && BASE=$name && break
+done
+if cat .python-version "$REQ" | cmp -s - "$VENV/requirements.done"; then
+    say "the Python environment is there"
+elif [ -z "$BASE" ]; then
+    PYTHON=
+    missing+=("Python $VERSION, as python$VERSION or python3 in PATH")
+else
+    say "making the Python environment ($(command -v "$BASE"))"
     rm -rf "$VENV"
-    if ! python3 -m venv "$VENV" >"$TOOLS/venv.log" 2>&1; then
-        # Debian keeps ensurepip apart: take python3-venv, or only its wheels where we are not root.
+    if ! "$BASE" -m venv "$VENV" >"$TOOLS/venv.log" 2>&1; then
+        # Debian keeps ensurepip apart: take its package, or only its wheels where we are not root.
         rm -rf "$VENV"
         if as_root; then
-            apt_root python3-venv && python3 -m venv "$VENV" >>"$TOOLS/venv.log" 2>&1
+            apt_root "python$VERSION-venv" && "$BASE" -m venv "$VENV" >>"$TOOLS/venv.log" 2>&1
         else
             apt_unpack python3-pip-whl python3-setuptools-whl
             wheel=$(ls "$ROOTFS"/usr/share/python-wheels/pip-*.whl 2>/dev/null | head -1)
-            [ -n "$wheel" ] && python3 -m venv --without-pip "$VENV" >>"$TOOLS/venv.log" 2>&1 &&
+            [ -n "$wheel" ] && "$BASE" -m venv --without-pip "$VENV" >>"$TOOLS/venv.log" 2>&1 &&
                 "$PYTHON" "$wheel/pip" install --quiet --no-index "$wheel" >>"$TOOLS/venv.log" 2>&1
         fi
     fi
     if [ -x "$PYTHON" ] && "$PYTHON" -m pip install --quiet --disable-pip-version-check --no-input -r "$REQ" >"$TOOLS/pip.log" 2>&1; then
-        cp "$REQ" "$VENV/requirements.done"
+        cat .python-version "$REQ" >"$VENV/requirements.done"
     else
         tail -n 5 "$TOOLS/venv.log" "$TOOLS/pip.log" 2>/dev/null
         PYTHON=

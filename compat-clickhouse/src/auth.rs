@@ -28,9 +28,8 @@ impl User {
         if hex.len() != 64 {
             return Err(bad());
         }
-        for (byte, pair) in hash.iter_mut().zip(hex.chunks_exact(2)) {
+        for (byte, [a, b]) in hash.iter_mut().zip(hex.as_chunks().0) {
             let digit = |b: u8| (b as char).to_digit(16).ok_or_else(bad);
-            let [a, b] = pair else { return Err(bad()) };
             *byte = (digit(*a)? * 16 + digit(*b)?) as u8;
         }
         Ok(User { name: name.to_string(), password_sha256: hash, tenant })

@@ -3,12 +3,13 @@
 //! Invariant: in a simulation all generators follow from one root seed and the order in which they were asked for.
 
 use parking_lot::Mutex;
-use rand::{RngCore, SeedableRng};
+use rand::rngs::SysRng;
+use rand::{Rng as _, SeedableRng};
 use rand_chacha::ChaCha12Rng;
 
 use crate::disk::{DiskError, Result};
 
-/// The generator handed out; implements `rand::RngCore`, so `rand::Rng`'s methods work on it.
+/// The generator handed out; implements `rand::Rng`, so `rand::RngExt`'s methods work on it.
 pub type Rng = ChaCha12Rng;
 
 /// A generator from a number: the same number gives the same sequence on every machine.
@@ -29,7 +30,7 @@ impl Seeds {
 
     /// Seeded by the operating system.
     pub fn from_system() -> Result<Seeds> {
-        let root = Rng::try_from_os_rng().map_err(|e| DiskError::Io {
+        let root = Rng::try_from_rng(&mut SysRng).map_err(|e| DiskError::Io {
             op: "getrandom",
             path: String::new(),
             errno: 0,

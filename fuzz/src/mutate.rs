@@ -1,6 +1,6 @@
 //! Mutations of inputs: bits, bytes, lengths that lie, ranges doubled, cut, moved and spliced, words of the format.
 
-use rand::Rng;
+use rand::RngExt;
 use rand_chacha::ChaCha8Rng;
 
 const MAX: usize = 1 << 20;

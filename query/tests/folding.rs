@@ -2,7 +2,7 @@
 //! compared with chDB's (`tests/clients/ddl/`).
 
 use crate::support::Db;
-use rand::Rng as _;
+use rand::RngExt as _;
 use std::collections::BTreeMap;
 
 /// A number below `n` that follows from the seed.

@@ -46,7 +46,7 @@ impl Permits {
     pub(crate) fn take(self: &Arc<Self>, bytes: u64) -> Option<Permit> {
         let fits =
             |used: u64| (used == 0 || used.saturating_add(bytes) <= self.limit).then(|| used.saturating_add(bytes));
-        self.used.fetch_update(Ordering::AcqRel, Ordering::Relaxed, fits).ok()?;
+        self.used.try_update(Ordering::AcqRel, Ordering::Relaxed, fits).ok()?;
         Some(Permit { permits: Arc::clone(self), bytes })
     }
 }

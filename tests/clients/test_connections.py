@@ -14,13 +14,13 @@ import subprocess
 import threading
 import time
 import zlib
+from compression import zstd
 
 import grpc
 import lz4.frame
 import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
-from backports import zstd
 from clickhouse_driver import Client, errors
 
 from lib.holds import held_file

@@ -7,6 +7,7 @@ import os
 import subprocess
 import time
 import uuid
+from compression import zstd
 
 import grpc
 import pytest
@@ -163,7 +164,6 @@ def test_encodings(server, service, encoding):
     if encoding == "gzip":
         body = gzip.compress(body)
     elif encoding == "zstd":
-        from backports import zstd
         body = zstd.compress(body)
     assert post(server, "/v1/logs", body, {} if encoding == "identity" else {"Content-Encoding": encoding})[0] == 200
     assert count(server, service) == 1

@@ -5,10 +5,10 @@ import io
 import json
 import urllib.parse
 import zlib
+from compression import zstd
 
 import pyarrow
 import pytest
-import zstd
 
 from lib.shippers import kept_by_chdb, request
 from lib.wait import until

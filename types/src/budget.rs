@@ -205,7 +205,7 @@ impl Budget {
 
     /// Takes from this budget alone; what was taken before.
     fn take(&self, bytes: u64) -> Result<u64, Exceeded> {
-        let taken = self.used.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |used| self.with(used, bytes));
+        let taken = self.used.try_update(Ordering::Relaxed, Ordering::Relaxed, |used| self.with(used, bytes));
         taken.map_err(|used| self.exceeded(used, bytes))
     }
 

@@ -18,22 +18,38 @@ macro_rules! id {
     };
 }
 
-id!(/// A table, unique in the cluster and never reused.
-    TableId(u32));
-id!(/// A column of one table; stable across renames, never reused within the table. Columns are addressed by it on disk.
-    ColumnId(u32));
-id!(/// The version of one table's schema; grows by one with each change.
-    SchemaVersion(u32));
-id!(/// A Raft group. Group 0 is the catalog; data groups are 1..=n.
-    GroupId(u32));
-id!(/// A tenant. Tenant 0 is the one of loopback connections without credentials.
-    TenantId(u32));
-id!(/// A node of the cluster; never reused.
-    NodeId(u64));
-id!(/// Position in a group's Raft log.
-    LogIndex(u64));
-id!(/// Nanoseconds since the Unix epoch, UTC.
-    UnixNanos(i64));
+id!(
+    /// A table, unique in the cluster and never reused.
+    TableId(u32)
+);
+id!(
+    /// A column of one table; stable across renames, never reused within the table. Columns are addressed by it on disk.
+    ColumnId(u32)
+);
+id!(
+    /// The version of one table's schema; grows by one with each change.
+    SchemaVersion(u32)
+);
+id!(
+    /// A Raft group. Group 0 is the catalog; data groups are 1..=n.
+    GroupId(u32)
+);
+id!(
+    /// A tenant. Tenant 0 is the one of loopback connections without credentials.
+    TenantId(u32)
+);
+id!(
+    /// A node of the cluster; never reused.
+    NodeId(u64)
+);
+id!(
+    /// Position in a group's Raft log.
+    LogIndex(u64)
+);
+id!(
+    /// Nanoseconds since the Unix epoch, UTC.
+    UnixNanos(i64)
+);
 
 impl TenantId {
     /// Whether it is the one of those who run the node: they define the tables that tenants share, and see figures of all.

@@ -8,7 +8,7 @@ use opentelemetry_proto::tonic::common::v1::{AnyValue, InstrumentationScope, Key
 use opentelemetry_proto::tonic::logs::v1::{LogRecord, ResourceLogs, ScopeLogs};
 use opentelemetry_proto::tonic::resource::v1::Resource;
 use prost::Message;
-use rand::Rng;
+use rand::{Rng, RngExt};
 
 use super::words::{FIRST_ERROR, FIRST_WARNING, FUNCTIONS, PATTERNS, REGIONS, ROUTES, SERVICES, SUBJECTS};
 use super::{RECORDS, Request, Zipf, attribute, hex, json_field, json_map, json_string, json_time, mix, rng};

@@ -9,7 +9,7 @@ use opentelemetry_proto::tonic::common::v1::{InstrumentationScope, KeyValue};
 use opentelemetry_proto::tonic::resource::v1::Resource;
 use opentelemetry_proto::tonic::trace::v1::{ResourceSpans, ScopeSpans, Span, Status};
 use prost::Message;
-use rand::Rng;
+use rand::{Rng, RngExt};
 
 use super::words::{FUNCTIONS, REGIONS, ROUTES, SERVICES};
 use super::{RECORDS, Request, Zipf, attribute, hex, json_field, json_map, json_time, mix, normal, rng};

@@ -138,7 +138,7 @@ fn data<'a>(input: &'a mut dyn Input, ty: &'a Type, rows: usize) -> BoxFuture<'a
             Type::Ipv6 => fixed(bytes(input, rows, 16).await?, 16)?,
             Type::Uuid => {
                 let mut raw = bytes(input, rows, 16).await?;
-                for b in raw.chunks_exact_mut(16) {
+                for b in raw.as_chunks_mut::<16>().0 {
                     // Wire: high half, low half, each little endian. Carrier: low half, high half, each big endian; so the
                     // sixteen bytes are simply reversed.
                     b.reverse();
@@ -278,8 +278,8 @@ async fn offsets(input: &mut dyn Input, rows: usize) -> Result<(OffsetBuffer<i32
     let mut ends = Vec::with_capacity(rows + 1);
     ends.push(0i32);
     let mut last = 0u64;
-    for b in raw.chunks_exact(8) {
-        let end = <[u8; 8]>::try_from(b).map_or(0, u64::from_le_bytes);
+    for b in raw.as_chunks().0 {
+        let end = u64::from_le_bytes(*b);
         if end < last || end > MAX_ELEMENTS {
             return Err(corrupt("Array offsets are not in order or too large"));
         }

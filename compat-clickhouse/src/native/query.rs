@@ -187,7 +187,7 @@ async fn client_info(input: &mut dyn Input, revision: u64, q: &mut ClientQuery) 
             read_varint(input).await?;
         }
     }
-    q.initial = Some(initial).filter(|_| kind == SECONDARY);
+    q.initial = (kind == SECONDARY).then_some(initial);
     Ok(())
 }
 

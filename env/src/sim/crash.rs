@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use rand::Rng as _;
+use rand::RngExt as _;
 
 use super::SECTOR;
 use super::state::{Change, Node, State, apply_change, apply_names, write_into};

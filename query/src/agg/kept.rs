@@ -398,7 +398,7 @@ struct ByNumber {
 }
 
 /// A number or a short text needs no allocation.
-type Encoded = SmallVec<[u8; 23]>;
+type Encoded = SmallVec<u8, 23>;
 
 fn spilled(value: &Encoded) -> usize {
     if value.spilled() { value.capacity() } else { 0 }
@@ -426,7 +426,7 @@ impl ByNumber {
             *kept = Encoded::with_capacity(value.len());
         }
         kept.clear();
-        kept.extend_from_slice(value);
+        kept.extend_from_slice_copy(value);
         self.heap += spilled(kept);
     }
 }

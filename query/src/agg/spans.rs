@@ -210,7 +210,7 @@ impl<T: Number> Whole for Lengths<T> {
     type Spec = Type;
     fn rows(_: &Type, args: &[ArrayRef]) -> Result<Vec<Option<(T, T)>>> {
         let spans = T::read(&args[0])?.into_iter().zip(T::read(&args[1])?);
-        Ok(spans.map(|(a, b)| Some(if a > b { (b, a) } else { (a, b) }).filter(|_| a != b)).collect())
+        Ok(spans.map(|(a, b)| (a != b).then_some(if a > b { (b, a) } else { (a, b) })).collect())
     }
     fn finish(ty: &Type, groups: Vec<&mut Vec<(T, T)>>) -> Result<ArrayRef> {
         // Each length is of the type of its ends, as in ClickHouse: those of an Int8 wrap.

@@ -91,8 +91,8 @@ pub fn folded(values: &ArrayRef, wide: Wide) -> Vec<u64> {
     let unused = usize::from(wide.bytes() == 32);
     let sign = if wide.is_signed() && unused == 0 { 1 << 63 } else { 0 };
     let fold = |row| {
-        let words = values.value(row).chunks_exact(8).skip(unused);
-        words.fold(sign, |word, bytes| word ^ bytes.iter().fold(0, |n, b| n << 8 | u64::from(*b)))
+        let words = values.value(row).as_chunks().0.iter().skip(unused);
+        words.fold(sign, |word, bytes| word ^ u64::from_be_bytes(*bytes))
     };
     (0..values.len()).map(fold).collect()
 }

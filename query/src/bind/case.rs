@@ -35,13 +35,13 @@ impl Binder<'_> {
     fn case_of(&self, mut args: Vec<Expr>) -> Result<Expr> {
         let (value, rest) = (args.remove(0), args);
         self.count_copies(&value, rest.len() / 2)?;
-        let (looks_up, pairs) = (is_lookup(&rest), || rest.chunks_exact(2));
-        let mixed = pairs().any(|pair| pair[0].ty.base() != rest[0].ty.base());
+        let (looks_up, pairs) = (is_lookup(&rest), rest.as_chunks::<2>().0);
+        let mixed = pairs.iter().any(|[when, _]| when.ty.base() != rest[0].ty.base());
         // Among plain results a text is looked up by the digits of numbers.
         let is_number = |e: &Expr| e.ty.is_integer() && e.ty != Type::Bool;
         let by_digits = looks_up
             && *value.ty.base() == Type::String
-            && pairs().all(|pair| matches!(pair, [when, then] if is_number(when) && !then.ty.base().is_compound()));
+            && pairs.iter().all(|[when, then]| is_number(when) && !then.ty.base().is_compound());
         let mut out = Vec::with_capacity(rest.len() + 1);
         for pair in rest.chunks(2) {
             match pair {
@@ -124,15 +124,14 @@ impl Binder<'_> {
 /// Of what follows the value of a CASE. The values of WHEN are looked up as an array's, unless NULL is among them; ELSE may be
 /// anything.
 fn is_lookup(rest: &[Expr]) -> bool {
-    let pairs = || rest.chunks_exact(2);
-    pairs().flatten().all(|e| e.as_literal().is_some())
-        && pairs().all(|pair| pair[0].as_literal() != Some(&Value::Null))
+    let mut pairs = rest.as_chunks().0.iter();
+    pairs.all(|[when, then]| when.as_literal().is_some_and(|v| *v != Value::Null) && then.as_literal().is_some())
 }
 
 /// The type of the value of a CASE and that of the values of WHEN, where the one is looked up among the others.
 fn types_of_lookup(args: &[Expr]) -> Option<(Type, Type)> {
     let (value, rest) = args.split_first().filter(|(_, rest)| is_lookup(rest))?;
-    let sought: Vec<Type> = rest.chunks_exact(2).flatten().step_by(2).map(|when| when.ty.clone()).collect();
+    let sought: Vec<Type> = rest.as_chunks().0.iter().map(|[when, _]| when.ty.clone()).collect();
     Some((value.ty.clone(), crate::typing::common_type(&sought).ok()?))
 }
 

@@ -172,10 +172,8 @@ pub(super) fn replace_texts(function: &str, args: &mut [Expr]) {
             beside(b, a);
         }
         ("caseWithExpression", [value, rest @ ..]) => {
-            for pair in rest.chunks_exact_mut(2) {
-                if let [when, _] = pair {
-                    beside(when, value);
-                }
+            for [when, _] in rest.as_chunks_mut().0 {
+                beside(when, value);
             }
         }
         ("dateDiff" | "age", [unit, rest @ ..])

@@ -76,7 +76,7 @@ impl Inliner<'_> {
             Some(ast::ExprKind::Literal(ast::Literal::String(name)))
                 if !name.contains(&b'.') && is_one(&String::from_utf8_lossy(name)) =>
             {
-                name.splice(..0, database.bytes().chain([b'.']));
+                name.splice(..0, database.bytes().chain(*b"."));
             }
             Some(ast::ExprKind::Identifier(parts)) if matches!(&parts[..], [name] if is_one(&name.value)) => {
                 parts.insert(0, ast::Ident::new(&**database));

@@ -39,7 +39,7 @@ pub fn without_braces(pattern: &str) -> Result<Vec<String>> {
             continue;
         };
         let (before, inner, behind) = (&text[..from], &text[from + 1..to], &text[to + 1..]);
-        let end = |text| Some((str::parse::<u64>(text).ok()?, text)).filter(|_| text.len() <= WIDEST);
+        let end = |text| (str::len(text) <= WIDEST).then_some((str::parse::<u64>(text).ok()?, text));
         let ends = inner.split_once("..").and_then(|(a, b)| end(a).zip(end(b)));
         let choices: Vec<String> = match ends.map(|(a, b)| (a.min(b), a.max(b))) {
             Some(((least, first), (most, last))) => {

@@ -90,7 +90,7 @@ impl MemoryPool for BudgetPool {
     fn shrink(&self, reservation: &MemoryReservation, shrink: usize) {
         self.note(reservation.consumer(), |bytes| bytes.saturating_sub(shrink));
         let mut left = shrink as u64;
-        let _ = self.beyond.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |b| {
+        let _ = self.beyond.try_update(Ordering::Relaxed, Ordering::Relaxed, |b| {
             let take = b.min(shrink as u64);
             left = shrink as u64 - take;
             Some(b - take)

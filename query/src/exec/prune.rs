@@ -287,7 +287,7 @@ fn ticks(nanos: i128, ty: &Type, up: bool) -> Option<Value> {
         n += 1;
     }
     match ty {
-        Type::DateTime(_) if n < 0 => Some(Value::UInt(0)).filter(|_| !up),
+        Type::DateTime(_) if n < 0 => (!up).then_some(Value::UInt(0)),
         Type::DateTime(_) => u32::try_from(n).ok().map(|n| Value::UInt(u64::from(n))),
         _ => i64::try_from(n).ok().map(Value::Int),
     }

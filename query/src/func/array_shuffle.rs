@@ -9,7 +9,7 @@ use super::{Arg, Call, Function};
 use crate::expr::meter;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type};
-use rand::Rng;
+use rand::RngExt;
 
 const RANDOM: Function = Function { deterministic: false, ..ARRAYS };
 

@@ -321,7 +321,7 @@ fn cfb<C: Aes>(cipher: &C, iv: Block, bits: usize, text: &mut [u8], sealing: boo
 }
 
 fn blocks(text: &mut [u8]) -> impl Iterator<Item = &mut Block> {
-    text.chunks_exact_mut(BLOCK).filter_map(|block| <&mut Block>::try_from(block).ok())
+    text.as_chunks_mut::<BLOCK>().0.iter_mut().map(<&mut Block>::from)
 }
 
 /// GCM (NIST SP 800-38D) with an initialization vector of any length, which the library has for lengths known when it is

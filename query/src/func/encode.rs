@@ -235,7 +235,7 @@ fn unbin(s: &[u8], out: &mut Vec<u8>) {
     if first != 0 || (1..8).contains(&s.len()) {
         out.push(first);
     }
-    out.extend(rest.chunks_exact(8).map(|c| c.iter().fold(0, |n, b| n << 1 | bit(b))));
+    out.extend(rest.as_chunks::<8>().0.iter().map(|c| c.iter().fold(0, |n, b| n << 1 | bit(b))));
 }
 
 fn bin(call: &Call<'_>) -> Result<ArrayRef> {

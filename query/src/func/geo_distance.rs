@@ -70,7 +70,7 @@ pub const FUNCTIONS: &[Function] = &[
             let (x, y) = (vals::<f64>(c, 0)?, vals::<f64>(c, 1)?);
             let numbers = (2..c.args.len()).map(|i| Ok(vals::<f64>(c, i)?.get(0))).collect::<Result<Vec<f64>>>()?;
             let inside = |x: f64, y: f64| {
-                numbers.chunks_exact(4).any(|e| {
+                numbers.as_chunks::<4>().0.iter().any(|e| {
                     let (dx, dy) = (x - e[0], y - e[1]);
                     // A half axis below 0 has nothing within it.
                     let near = dx.abs() <= e[2] && dy.abs() <= e[3];

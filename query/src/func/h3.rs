@@ -244,8 +244,7 @@ pub const FUNCTIONS: &[Function] = &[
         "The cells on the way between two.",
         "SELECT length(h3Line(590080540275638271, 590103561300344831))",
         |a: CellIndex, b| {
-            let path = a.grid_path_cells(b).map_err(|e| apart("h3Line", &e))?;
-            let path = path.collect::<std::result::Result<Vec<_>, _>>().map_err(|e| apart("h3Line", &e))?;
+            let path: Vec<_> = a.grid_path_cells(b).map_err(|e| apart("h3Line", &e))?;
             cells(path.into_iter())
         }
     ),

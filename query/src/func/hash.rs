@@ -126,7 +126,7 @@ pub const FUNCTIONS: &[Function] = &[
                     let text = "Arguments for javaHashUTF16LE must be in the form of UTF-16";
                     return Err(Error::new(Code::BadArguments, text));
                 }
-                let units = s.chunks_exact(2).map(|c| u32::from(c[0]) | u32::from(c[1]) << 8);
+                let units = s.as_chunks().0.iter().map(|unit| u32::from(u16::from_le_bytes(*unit)));
                 Ok(units.fold(0u32, |h, n| h.wrapping_mul(31).wrapping_add(n)) as i32)
             };
             Ok(array((0..c.rows).map(hash).collect::<Result<Vec<i32>>>()?))

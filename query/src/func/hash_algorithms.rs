@@ -69,9 +69,8 @@ pub mod sip {
         }
         /// Takes whole words; returns the bytes behind the last.
         pub fn words<'a>(&mut self, s: &'a [u8]) -> &'a [u8] {
-            let words = s.chunks_exact(8);
-            let rest = words.remainder();
-            words.for_each(|w| self.feed(super::u64_at(w, 0)));
+            let (words, rest) = s.as_chunks::<8>();
+            words.iter().for_each(|w| self.feed(u64::from_le_bytes(*w)));
             rest
         }
         /// Ends with the bytes behind the last word; `length`: of all.
@@ -113,8 +112,7 @@ pub mod murmur {
     pub fn hash2_32(s: &[u8], seed: u32) -> u32 {
         const M: u32 = 0x5bd1_e995;
         let mut h = seed ^ s.len() as u32;
-        let words = s.chunks_exact(4);
-        let rest = words.remainder();
+        let (words, rest) = s.as_chunks::<4>();
         for w in words {
             let mut k = u32_at(w, 0).wrapping_mul(M);
             k ^= k >> 24;
@@ -132,8 +130,7 @@ pub mod murmur {
     pub fn hash2_64(s: &[u8], seed: u64) -> u64 {
         const M: u64 = 0xc6a4_a793_5bd1_e995;
         let mut h = seed ^ (s.len() as u64).wrapping_mul(M);
-        let words = s.chunks_exact(8);
-        let rest = words.remainder();
+        let (words, rest) = s.as_chunks::<8>();
         for w in words {
             let mut k = u64_at(w, 0).wrapping_mul(M);
             k ^= k >> 47;
@@ -151,8 +148,7 @@ pub mod murmur {
     pub fn hash3_32(s: &[u8], seed: u32) -> u32 {
         let mix = |k: u32| k.wrapping_mul(0xcc9e_2d51).rotate_left(15).wrapping_mul(0x1b87_3593);
         let mut h = seed;
-        let words = s.chunks_exact(4);
-        let rest = words.remainder();
+        let (words, rest) = s.as_chunks::<4>();
         for w in words {
             h = (h ^ mix(u32_at(w, 0))).rotate_left(13).wrapping_mul(5).wrapping_add(0xe654_6b64);
         }
@@ -174,8 +170,7 @@ pub mod murmur {
         let second = |k: u64| k.wrapping_mul(C2).rotate_left(33).wrapping_mul(C1);
         let finish = super::murmur_mix;
         let (mut a, mut b) = (0u64, 0u64);
-        let words = s.chunks_exact(16);
-        let rest = words.remainder();
+        let (words, rest) = s.as_chunks::<16>();
         for w in words {
             a ^= first(u64_at(w, 0));
             a = a.rotate_left(27).wrapping_add(b).wrapping_mul(5).wrapping_add(0x52dc_e729);

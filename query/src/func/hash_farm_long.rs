@@ -95,8 +95,8 @@ fn seeded() -> Registers {
 pub(super) fn by_registers(s: &[u8]) -> u64 {
     let mut r = seeded();
     let (whole, rest) = s.split_at(s.len() / 256 * 256);
-    for (bytes, steps) in whole.chunks_exact(16).zip(ROUND.iter().cycle()) {
-        r[IN] = bytes.first_chunk::<16>().map_or(0, |b| u128::from_le_bytes(*b));
+    for (bytes, steps) in whole.as_chunks().0.iter().zip(ROUND.iter().cycle()) {
+        r[IN] = u128::from_le_bytes(*bytes);
         run(&mut r, steps);
     }
     r[6] = add(times(r[6]), s.len() as u128);

@@ -128,5 +128,5 @@ fn unhex(s: &[u8], out: &mut Vec<u8>) {
     // What is no digit counts as 255, as in ClickHouse's table.
     let (odd, rest) = s.split_at(s.len() % 2);
     out.extend(odd.iter().map(|b| hex_digit(*b)));
-    out.extend(rest.chunks_exact(2).map(|c| (hex_digit(c[0]) << 4).wrapping_add(hex_digit(c[1]))));
+    out.extend(rest.as_chunks().0.iter().map(|&[high, low]| (hex_digit(high) << 4).wrapping_add(hex_digit(low))));
 }

@@ -8,7 +8,7 @@ use arrow::array::{ArrayRef, AsArray};
 use olly_types::text::{capital_hex_pair, uuid_from_halves, uuid_to_halves};
 use olly_types::{Result, Type};
 use parking_lot::Mutex;
-use rand::Rng;
+use rand::RngExt;
 use rand::rngs::StdRng;
 use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -164,7 +164,7 @@ fn snowflakes(call: &Call<'_>) -> Result<ArrayRef> {
         _ => xxhash_rust::xxh3::xxh3_64(call.context.host_name.as_bytes()),
     };
     let (now, rows) = (call.context.now.0.div_euclid(1_000_000) as u64 * COUNTS, call.rows as u64);
-    let before = LAST.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |last| Some(last.max(now) + rows));
+    let before = LAST.try_update(Ordering::Relaxed, Ordering::Relaxed, |last| Some(last.max(now) + rows));
     let first = before.unwrap_or_else(|last| last).max(now);
     let id = |n: u64| n / COUNTS * MACHINES * COUNTS + machine % MACHINES * COUNTS + n % COUNTS;
     Ok(array((first..first + rows).map(id).collect::<Vec<u64>>()))

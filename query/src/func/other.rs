@@ -6,7 +6,7 @@ use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 
 pub(super) const FACT: Function =
     Function { arity: (0, 0), deterministic: false, constant_in_query: true, infer: |_| Ok(Type::String), ..FUNCTION };

@@ -9,7 +9,7 @@ use crate::expr::meter;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 
 const BASE: Function = Function { family: Family::Random, deterministic: false, ..FUNCTION };
 

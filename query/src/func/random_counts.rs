@@ -8,7 +8,7 @@ use super::text::{Texts, build};
 use super::{FUNCTION, Family, Function};
 use crate::expr::meter;
 use olly_types::{Code, Error, Type, Value};
-use rand::Rng;
+use rand::RngExt;
 use rand::rngs::StdRng;
 
 const BASE: Function = Function { family: Family::Random, deterministic: false, ..FUNCTION };

@@ -23,7 +23,7 @@ pub(crate) fn arrive_after(last: u64) {
 pub(super) fn numbers(now: UnixNanos, rows: usize) -> u64 {
     let now = u64::try_from(now.0).unwrap_or(0);
     let after = |next: u64| Some(next.max(now).saturating_add(rows as u64));
-    let next = NEXT.fetch_update(Ordering::SeqCst, Ordering::SeqCst, after).unwrap_or_else(|next| next);
+    let next = NEXT.try_update(Ordering::SeqCst, Ordering::SeqCst, after).unwrap_or_else(|next| next);
     next.max(now)
 }
 

@@ -18,7 +18,7 @@ pub(super) fn has_no_template(e: &ast::Expr) -> bool {
     let mut found = match &e.kind {
         ExprKind::Subquery(_) => true,
         ExprKind::Function(f) if f.name.eq_ignore_ascii_case("if") || f.name == "multiIf" => {
-            f.args.chunks_exact(2).filter_map(<[_]>::first).any(is_number)
+            f.args.as_chunks().0.iter().any(|[condition, _]| is_number(condition))
         }
         ExprKind::Function(f) => matches!(f.name.as_str(), "map" | "mapFromArrays") || is_membership(&f.name),
         _ => false,

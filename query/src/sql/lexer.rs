@@ -465,7 +465,7 @@ pub fn hex_string(text: &[u8]) -> Option<Vec<u8>> {
     let digits: Vec<u8> =
         text.get(2..text.len().checked_sub(1)?)?.iter().map(|c| hex(Some(c))).collect::<Option<_>>()?;
     let (first, rest) = digits.split_at(digits.len() % 2);
-    Some(first.iter().copied().chain(rest.chunks_exact(2).map(|p| p[0] * 16 + p[1])).collect())
+    Some(first.iter().copied().chain(rest.as_chunks().0.iter().map(|[high, low]| high * 16 + low)).collect())
 }
 
 /// The bytes of `b'…'`, filled up with zero bits in front.

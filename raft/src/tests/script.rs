@@ -16,7 +16,7 @@ use olly_types::rows::RowSet;
 use olly_types::schema::{ColumnDef, TableRef, TableSchema};
 use olly_types::{Result, TenantId, Type};
 use olly_wal::{Drive, WalError, WalOptions};
-use rand::Rng as _;
+use rand::RngExt as _;
 
 use super::rows::{batch, block, create, drop_table, try_ids};
 use crate::engine::{Engine, Setup};

@@ -140,13 +140,14 @@ pub(crate) fn unpack(bytes: &[u8], w: u32, n: usize, mut each: impl FnMut(u64)) 
         return Ok(());
     }
     let mask = if w == 64 { u64::MAX } else { (1u64 << w) - 1 };
-    let mut chunks = bytes.chunks_exact(8);
+    let (whole, rest) = bytes.as_chunks();
+    let mut chunks = whole.iter();
     let (mut word, mut have) = (0u128, 0u32);
     for _ in 0..n {
         if have < w {
             let next = match chunks.next() {
-                Some(c) => u64::from_le_bytes(c.try_into().unwrap_or_default()),
-                None => u64::from_le_bytes(last(chunks.remainder())),
+                Some(c) => u64::from_le_bytes(*c),
+                None => u64::from_le_bytes(last(rest)),
             };
             word |= u128::from(next) << have;
             have += 64;

@@ -364,7 +364,7 @@ fn decode_present(get: &mut Get<'_>, ty: &Type, rows: usize, room: &mut Allowanc
 
 fn fixed_array(ty: &Type, width: usize, rows: usize, bytes: Vec<u8>) -> Result<ArrayRef> {
     if let DataType::Decimal128(p, s) = ty.carrier() {
-        let values = bytes.chunks_exact(16).map(|c| i128::from_le_bytes(c.try_into().unwrap_or_default()));
+        let values = bytes.as_chunks().0.iter().map(|c| i128::from_le_bytes(*c));
         let a = PrimitiveArray::<at::Decimal128Type>::from_iter_values(values);
         return Ok(Arc::new(a.with_precision_and_scale(p, s).map_err(arrow)?));
     }

@@ -128,10 +128,7 @@ fn is_uuid(text: &[u8]) -> bool {
 
 fn unhex(text: &[u8]) -> impl Iterator<Item = u8> + '_ {
     let digit = |b: u8| if b <= b'9' { b.wrapping_sub(b'0') } else { b.wrapping_sub(b'a' - 10) };
-    text.chunks_exact(2).map(move |two| match two {
-        [a, b] => digit(*a) << 4 | digit(*b),
-        _ => 0,
-    })
+    text.as_chunks().0.iter().map(move |[a, b]| digit(*a) << 4 | digit(*b))
 }
 
 fn push_hex(bytes: &[u8], out: &mut Vec<u8>) {
@@ -269,7 +266,7 @@ fn decode_with(get: &mut Get<'_>, n: usize, room: &mut Allowance, nested: bool) 
             room.take(n, 36)?;
             let raw = get.take(n.saturating_mul(16))?;
             let (mut data, mut digits) = (Vec::with_capacity(n * 36), Vec::new());
-            for uuid in raw.chunks_exact(16) {
+            for uuid in raw.as_chunks::<16>().0 {
                 digits.clear();
                 push_hex(uuid, &mut digits);
                 for (i, four) in digits.as_chunks::<4>().0.iter().enumerate() {

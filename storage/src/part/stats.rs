@@ -133,7 +133,7 @@ pub(crate) fn filter(hashes: &mut Vec<u64>) -> Vec<u8> {
     for h in hashes {
         let (block, bits) = place(*h, blocks);
         if let Some(block) = out.get_mut(block * 32..block * 32 + 32) {
-            for (word, bit) in block.chunks_exact_mut(4).zip(bits) {
+            for (word, bit) in block.as_chunks_mut::<4>().0.iter_mut().zip(bits) {
                 if let Some(byte) = word.get_mut(bit as usize / 8) {
                     *byte |= 1 << (bit % 8);
                 }
@@ -159,7 +159,9 @@ pub(crate) fn filter_has(filter: &[u8], value: &[u8]) -> bool {
     let (block, bits) = place(hash::bytes_hash(value), blocks);
     let Some(block) = filter.get(block * 32..block * 32 + 32) else { return true };
     block
-        .chunks_exact(4)
+        .as_chunks::<4>()
+        .0
+        .iter()
         .zip(bits)
         .all(|(word, bit)| word.get(bit as usize / 8).is_some_and(|b| b >> (bit % 8) & 1 == 1))
 }

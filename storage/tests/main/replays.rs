@@ -10,7 +10,7 @@ use olly_storage::check::check_group;
 use olly_storage::shard::{Lane, Shard};
 use olly_types::command::{Aside, Command, Entry, Rewrite, Staging};
 use olly_types::{GroupId, LogIndex, PartId, SchemaVersion, TableId, TableSchema};
-use rand::Rng as _;
+use rand::RngExt as _;
 use std::sync::Arc;
 
 const SEEDS: u64 = 60;

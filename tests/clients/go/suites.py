@@ -21,8 +21,8 @@ sys.path[:0] = [str(HERE), str(HERE.parent)]
 import modules  # noqa: E402
 from lib.server import Server  # noqa: E402
 
-CLICKHOUSE_GO = "github.com/ClickHouse/clickhouse-go/v2@v2.51.0"
-CH_GO = "github.com/ClickHouse/ch-go@v0.76.0"
+CLICKHOUSE_GO = "github.com/ClickHouse/clickhouse-go/v2@v2.53.1"
+CH_GO = "github.com/ClickHouse/ch-go@v0.77.0"
 SUITES = {  # name: (module, package)
     "native": (CLICKHOUSE_GO, "tests"),
     "std": (CLICKHOUSE_GO, "tests/std"),

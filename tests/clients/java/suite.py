@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Java's client-v2 and the JDBC driver against a server of ours: `make clients`, or `suite.py [-Dtest=JdbcTest#batches]`. Their packages carry no
-tests, so these make their calls. A JDK 17 and Maven are needed; what is built goes to the target folder."""
+tests, so these make their calls. A JDK 25 and Maven 3.10 are needed; what is built goes to the target folder."""
 import pathlib
 import shutil
 import subprocess

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """`@clickhouse/client` against a server of ours: `make clients`, or `suite.py [node --test's arguments]`. The package has no tests of its own, so
-these make every call that it has. Node 20 or newer is needed; npm installs the client into the target folder."""
+these make every call that it has. Node 26 or newer is needed; npm installs the client into the target folder."""
 import json
 import os
 import pathlib
@@ -38,7 +38,7 @@ def installed():
 
 def main():
     if not shutil.which("npm"):
-        sys.exit("js: Node 20 or newer with npm is missing")
+        sys.exit("js: Node 26 or newer with npm is missing")
     folder = installed()
     with tempfile.TemporaryDirectory(prefix="olly-js-") as data:
         chdb = engine(f"{data}/chdb")

@@ -152,8 +152,7 @@ pub(super) fn decode(input: &mut Input<'_>, data: &DataType, rows: usize) -> Res
         }
         DataType::Decimal128(..) => {
             let bytes = fixed_bytes(input, rows, 16)?;
-            let values =
-                bytes.chunks_exact(16).map(|c| i128::from_le_bytes(c.try_into().unwrap_or_default())).collect();
+            let values = bytes.as_chunks().0.iter().map(|c| i128::from_le_bytes(*c)).collect();
             return primitive::<at::Decimal128Type>(values, nulls, data);
         }
         DataType::FixedSizeBinary(width) => {

@@ -75,9 +75,7 @@ fn encode_values(out: &mut Vec<u8>, texts: &[&[u8]]) {
     ints::encode(out, &lengths, 4);
     for t in texts {
         if hex {
-            out.extend(
-                t.chunks_exact(2).map(|pair| pair.iter().fold(0, |byte, digit| byte << 4 | digit_value(*digit))),
-            );
+            out.extend(t.as_chunks().0.iter().map(|[high, low]| digit_value(*high) << 4 | digit_value(*low)));
         } else {
             out.extend_from_slice(t);
         }

@@ -95,8 +95,8 @@ fn dotted(text: &[u8], may_be_padded: bool) -> Result<u32> {
 /// The text of an IPv6 address in network order: the first longest run of zeros as `::`, IPv4 forms with dots.
 pub fn write_ipv6(bytes: &[u8], out: &mut Vec<u8>) {
     let mut words = [0u16; 8];
-    for (w, pair) in words.iter_mut().zip(bytes.chunks_exact(2)) {
-        *w = u16::from_be_bytes([pair[0], pair[1]]);
+    for (w, pair) in words.iter_mut().zip(bytes.as_chunks().0) {
+        *w = u16::from_be_bytes(*pair);
     }
     let (mut best, mut best_len, mut i) = (0, 0, 0);
     while i < 8 {

@@ -231,7 +231,7 @@ impl<'a> Parser<'a> {
                 true => self.time64()?,
             },
             "Time" | "Time64" => match self.arguments()? {
-                false => Type::Time(Some(3).filter(|_| family == "Time64")),
+                false => Type::Time((family == "Time64").then_some(3)),
                 true => {
                     let p = self.small("Scale", 0, 9)? as u8;
                     self.want(')')?;

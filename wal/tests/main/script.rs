@@ -11,7 +11,7 @@ use olly_env::Rng;
 use olly_env::rng::seeded;
 use olly_env::sim::{CrashPolicy, SimDisk};
 use olly_wal::{GroupInfo, Kind, PhysicalWrite, Record, Sink, SyncSink, Wal, WalError, WalOptions, Written};
-use rand::Rng as _;
+use rand::RngExt as _;
 
 use crate::support::{entry, env_on, open, payload};
 
