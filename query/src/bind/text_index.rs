@@ -44,6 +44,11 @@ impl TextIndex {
         }
     }
 
+    /// Whether it is over all values of a map.
+    fn is_of_map(&self) -> bool {
+        matches!(expression_of(&self.expression).map(|e| e.kind), Ok(ast::ExprKind::Function(f)) if f.name == "mapValues")
+    }
+
     /// Its tokenizer, where a call of `function` that names none gets it.
     fn tokenizer_for(&self, function: &str) -> Option<&[u8]> {
         // A phrase is one of the usual words where the index's tokens do not follow each other.
@@ -148,7 +153,9 @@ impl Binder<'_> {
         s: &mut Scope<'_>,
     ) -> Result<()> {
         let takes_tokenizer = matches!(function, "hasAllTokens" | "hasAnyTokens" | "hasPhrase");
-        let ([text, _, ..], true) = (args.as_slice(), takes_tokenizer || function == "hasToken") else { return Ok(()) };
+        let ([text, sought, ..], true) = (args.as_slice(), takes_tokenizer || function == "hasToken") else {
+            return Ok(());
+        };
         let changes_rows = s.forbid == Some(Clause::Mutation);
         // No index has a say in a default or a TTL.
         if self.is_of_table.get() || changes_rows && f.form.is_stored() {
@@ -183,7 +190,12 @@ impl Binder<'_> {
                 && i.preprocessor.is_some()
                 && i.has_tokens_of(function, named.as_deref())
         };
-        let matters = |i: &TextIndex| i.has_postprocessor || splits && i.tokenizer.is_some() || prepares(i);
+        // The index over all values of a map stands for one of them only where a text is sought, not an array of tokens.
+        let is_passed_over =
+            |i: &TextIndex| text.ty.base().is_string() && matches!(sought.ty.base(), Type::Array(_)) && i.is_of_map();
+        let matters = |i: &TextIndex| {
+            (i.has_postprocessor || splits && i.tokenizer.is_some() || prepares(i)) && !is_passed_over(i)
+        };
         let Some(index) = self.index_of(text, f, &matters, s)? else { return Ok(()) };
         // In ClickHouse each token of both sides goes through it, in any clause and whatever the settings say.
         if index.has_postprocessor {
