@@ -50,8 +50,11 @@ pub(super) fn codec_text(env: &QueryEnv, list: &[ast::Expr], ty: Option<&Type>) 
         alike &= values.iter().zip(values.iter().skip(1)).all(|(a, b)| writes_alike(name, args.is_empty(), a, b));
         let width = values.first().and_then(|t| width(t)).unwrap_or(1);
         texts.push(match name {
-            "ZSTD" if args.is_empty() => "ZSTD(1)".to_string(),
-            "LZ4HC" if args.is_empty() => "LZ4HC(0)".to_string(),
+            "ZSTD" => {
+                let window = args.get(1).map(|window| format!(", {}", format_expr(window)));
+                format!("ZSTD({}{})", whole.unwrap_or(1), window.unwrap_or_default())
+            }
+            "LZ4HC" => format!("LZ4HC({})", whole.unwrap_or(0)),
             "FPC" => format!("FPC({})", whole.unwrap_or(12)),
             "Delta" | "Gorilla" if args.is_empty() => format!("{name}({width})"),
             "DoubleDelta" => name.to_string(),
@@ -154,6 +157,8 @@ fn arguments(name: &str, args: &[ast::Expr]) -> Result<Option<u64>> {
     let Some(first) = args.first() else { return Ok(None) };
     let number = match &first.kind {
         ast::ExprKind::Literal(ast::Literal::UInt(n)) => Some(*n),
+        // A level may be negative. ClickHouse shows it without a sign, and takes its low 32 bits.
+        ast::ExprKind::Literal(ast::Literal::Int(n)) if matches!(name, "ZSTD" | "LZ4HC") => Some(n.cast_unsigned()),
         _ => None,
     };
     let illegal = |text: String| Err(Error::new(Code::IllegalCodecParameter, text));
@@ -163,7 +168,7 @@ fn arguments(name: &str, args: &[ast::Expr]) -> Result<Option<u64>> {
             _ => illegal(format!("Wrong modification for T64: {}", format_expr(first))),
         },
         ("T64", _) | (_, None) => Err(Error::new(Code::BadGet, format!("Codec {name}: bad get of its argument"))),
-        ("ZSTD", Some(n)) if n > 22 => illegal(format!("ZSTD codec can't have level more than 22, given {n}")),
+        ("ZSTD", Some(n)) if n as i32 > 22 => illegal(format!("ZSTD codec can't have level more than 22, given {n}")),
         ("FPC", Some(n)) if !(1..=28).contains(&n) => illegal("Codec 'FPC' level must be between 1 and 28".to_string()),
         ("Delta" | "Gorilla" | "DoubleDelta", Some(n)) if !matches!(n, 1 | 2 | 4 | 8) => {
             illegal(format!("{name} value for {name} codec can be 1, 2, 4 or 8, given {n}"))
