@@ -42,6 +42,8 @@ pub struct QueryEnv {
     pub(super) spill: OnceLock<Arc<super::spill::Spill>>,
     /// What a materialized view's query reads in place of the table that it follows: the rows that are being inserted.
     pub inserted: Option<TableRows>,
+    /// A view that has failed is run again without those rows, to see whether they are the cause.
+    pub is_trial: bool,
     /// It copies the definition of a table or a view. An earlier build may have stored that, so checks that came later are left out.
     pub is_copying_definition: bool,
     /// It binds the expressions of a table's definition, and evaluates them for no rows.
@@ -88,6 +90,7 @@ impl QueryEnv {
             memory,
             spill: OnceLock::new(),
             inserted: None,
+            is_trial: false,
             is_copying_definition: false,
             checks_definition: false,
             tables: Mutex::default(),
@@ -112,6 +115,7 @@ impl QueryEnv {
             memory: Arc::clone(&self.memory),
             spill: self.spill.clone(),
             inserted: None,
+            is_trial: self.is_trial,
             is_copying_definition: self.is_copying_definition,
             checks_definition: self.checks_definition,
             tables: Mutex::default(),

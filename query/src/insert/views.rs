@@ -501,10 +501,7 @@ fn section_of(
     let (of_insert, mut env) = (Arc::new(env.of_view(rows.clone())), env.of_view(rows));
     env.context.clone_from(&of_insert.context);
     env.change_settings(query.settings())?;
-    if is_trial {
-        // The row that aggregates make of none has values of its own, which may fail as those of real rows do.
-        env.settings.set("empty_result_for_aggregation_by_empty_set", "1")?;
-    }
+    env.is_trial = is_trial;
     let env = Arc::new(env);
     let (mut bound, place) = with_binder(&env, |b| {
         // To ClickHouse these rows are a result: `additional_result_filter` holds, the query's own or else the INSERT's.

@@ -83,7 +83,7 @@ impl Binder<'_> {
             }
         }
         if group.sets.is_none() {
-            self.settle_no_rows(&mut group, s)?;
+            self.settle_no_rows(&plan, &mut group, s)?;
         }
         if s.aggs.is_empty() && group.keys.is_empty() && group.sets.is_none() {
             if group.totals || group.cube.is_some() || group.keyless_sets {
@@ -213,8 +213,8 @@ impl Binder<'_> {
         let mut written_id = None;
         if let Some(sets) = all_sets.as_mut().filter(|_| !aggs.is_empty()) {
             let is_constant = !keys.is_empty() && keys.iter().all(|(_, key)| key.as_literal().is_some());
-            sets.of_rows |= self.settings().bool_or(OF_ANY_KEYS, false)?
-                || is_constant && self.settings().bool_or(OF_CONSTANTS, true)?;
+            sets.of_rows |=
+                self.makes_no_row_of_none(&plan)? || is_constant && self.settings().bool_or(OF_CONSTANTS, true)?;
             if !sets.of_rows {
                 written_id = self.without_constant_sets(&mut keys, sets)?;
             }
@@ -252,8 +252,17 @@ impl Binder<'_> {
         Ok((join_arrays(plan, behind_totals), totals))
     }
 
+    /// Whether an aggregation gives nothing for no rows, whatever its keys are. In a view's trial that holds of the inserted rows: the
+    /// row that is made of none may fail as those of real rows do. What fails so for another table is no fault of theirs.
+    fn makes_no_row_of_none(&self, input: &Plan) -> Result<bool> {
+        fn lacks_rows(plan: &Plan) -> bool {
+            matches!(plan, Plan::Values { rows: 0, .. }) || plan.inputs().into_iter().any(lacks_rows)
+        }
+        Ok(self.env.is_trial && lacks_rows(input) || self.settings().bool_or(OF_ANY_KEYS, false)?)
+    }
+
     /// Without keys there is one group even of no rows, with a constant key there is none: settings choose between the two.
-    fn settle_no_rows(&self, group: &mut GroupBy, s: &Scope<'_>) -> Result<()> {
+    fn settle_no_rows(&self, input: &Plan, group: &mut GroupBy, s: &Scope<'_>) -> Result<()> {
         let (settings, aggregated) = (self.settings(), !s.aggs.is_empty());
         // `GROUP BY ()` counts as one.
         let constant = group.written && !group.totals && (!group.all || !group.keys.is_empty());
@@ -261,7 +270,7 @@ impl Binder<'_> {
         if constant && aggregated && s.named_constants.is_empty() && !settings.bool_or(OF_CONSTANTS, true)? {
             (group.keys, constant) = (Vec::new(), false);
         }
-        if group.keys.is_empty() && (constant || aggregated && settings.bool_or(OF_ANY_KEYS, false)?) {
+        if group.keys.is_empty() && (constant || aggregated && self.makes_no_row_of_none(input)?) {
             group.keys.push((Col { id: self.fresh(), ty: Type::UInt8 }, Expr::literal(Value::UInt(0), Type::UInt8)));
         }
         Ok(())
