@@ -46,7 +46,8 @@ const MAGIC: &[u8] = b"ARROW1";
 /// Stands before the length of a message, since Arrow 0.15.
 const CONTINUATION: [u8; 4] = [0xff; 4];
 
-/// Whether a decoder gives more bytes than were declared; none is kept. Other damage is for the one to find who keeps them.
+/// Whether a decoder gives more bytes than were declared; none is kept. Other damage is for the one to find who keeps them,
+/// so the decoder must be of that one's version: a stricter one would stop where the other goes on.
 pub(super) fn unpacks_beyond(decoder: impl Read, declared: usize) -> bool {
     let mut bounded = decoder.take(declared as u64 + 1);
     std::io::copy(&mut bounded, &mut std::io::sink()).is_ok_and(|n| n > declared as u64)
@@ -246,4 +247,20 @@ fn of_block(
         return Err(bad("a record batch is not as long as the footer says"));
     }
     decoder.decode(message, (&file.slice_with_length(offset + head, length), 0), room)
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn sizes_are_checked_by_the_versions_that_unpack() {
+        let decoders = |package: &str| -> Vec<&'static str> {
+            let name = format!("name = \"{package}\"\n");
+            let entry = include_str!("../../../Cargo.lock").split("[[package]]").find(|entry| entry.contains(&name));
+            entry.unwrap().lines().filter(|line| line.contains("\"lz4_flex") || line.contains("\"brotli")).collect()
+        };
+        let (ours, theirs) =
+            (decoders("olly-compat-clickhouse"), [decoders("arrow-ipc"), decoders("parquet")].concat());
+        assert_eq!(theirs.len(), 3);
+        assert!(theirs.iter().all(|decoder| ours.contains(decoder)), "{theirs:?} are not among {ours:?}");
+    }
 }

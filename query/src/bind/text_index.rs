@@ -312,7 +312,10 @@ impl Binder<'_> {
             })
         };
         let doubtful = |scan: &Rc<std::cell::RefCell<crate::plan::Scan>>| {
-            TextIndex::all(&schema(scan)).find(|index| matters(index) && may_be(&scan.borrow(), index))
+            let table = schema(scan);
+            let is_final = s.sources.iter().flat_map(|source| &source.folded_table).any(|own| own.id == table.id);
+            let mut indexes = TextIndex::all(&table).map(|index| TextIndex { is_final, ..index });
+            indexes.find(|index| matters(index) && may_be(&scan.borrow(), index))
         };
         match self.scans.borrow().iter().find_map(doubtful) {
             Some(index) => Err(Error::unsupported(format!(

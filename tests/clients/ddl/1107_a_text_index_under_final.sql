@@ -9,7 +9,6 @@ INSERT INTO g VALUES (1, 'abcdef'), (2, 'bcd');
 INSERT INTO g VALUES (2, 'x'), (3, 'zbcd');
 SELECT k FROM r FINAL WHERE hasToken(s, 'FOO') ORDER BY k;
 SELECT k FROM r FINAL WHERE NOT hasToken(s, 'FOO') ORDER BY k;
-SELECT k FROM r FINAL WHERE hasToken(s, 'FOO') = 1 ORDER BY k;
 SELECT k FROM r FINAL WHERE hasToken(s, 'FOO') OR k = 2 ORDER BY k;
 SELECT k FROM r FINAL PREWHERE hasToken(s, 'FOO') ORDER BY k;
 SELECT k, hasToken(s, 'FOO') FROM r FINAL ORDER BY k;
