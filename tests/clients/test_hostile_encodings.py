@@ -281,3 +281,15 @@ def test_a_small_otlp_request_keeps_within_memory(shared, name):
         answer = response.read()
     assert response.status == 413 if whole else response.status == 200 and b"1 rejected" in answer, (response.status, answer)
     assert shared.peak_mib() <= PEAK_MIB
+
+
+@pytest.mark.parametrize("encoding, level, code", [("zstd", 22, NO_MEMORY), ("xz", 9, NO_MEMORY), ("zstd", 19, TAKEN), ("xz", 6, TAKEN), ("br", 9, TAKEN)])
+def test_the_encoder_of_an_answer_takes_of_the_budget(own, encoding, level, code):
+    server = own("--memory", f"{BUDGET_MIB}MiB").start()
+    client = server.client()
+    for sql, wanted in (("SELECT hex(sipHash128(number)) FROM numbers(20000)", code), ("SELECT nope", 47)):
+        # The text of an error is encoded too.
+        with contextlib.suppress(QueryError):
+            client.raw(sql, headers={"Accept-Encoding": encoding}, http_zlib_compression_level=level)
+        assert (client.headers["content-encoding"], client.headers.get("x-clickhouse-exception-code")) == (encoding, wanted and str(wanted))
+    assert server.peak_mib() < BUDGET_MIB

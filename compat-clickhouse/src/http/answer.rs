@@ -135,7 +135,8 @@ impl Answer {
         let bare = matches!(status::status(e), StatusCode::FORBIDDEN | StatusCode::UNAUTHORIZED);
         let frames = self.frames && !bare;
         let encoding = self.encoding.filter(|_| !bare);
-        let body = Encoder::new(frames, encoding, self.level).and_then(|mut c| {
+        // No memory is reserved for it, and a higher level takes much.
+        let body = Encoder::new(frames, encoding, 1).and_then(|mut c| {
             let mut out = c.push(&text)?;
             out.extend(c.finish()?);
             Ok(out)

@@ -129,6 +129,23 @@ fn coder(encoding: Encoding, level: u32) -> io::Result<Box<dyn Coder>> {
     })
 }
 
+/// The memory that an encoder takes for its window and its tables; none where that is a few MiB at most. By zstd's `clevels.h`, the
+/// presets in xz(1), and brotli's hashers.
+pub(super) fn working_bytes(encoding: Encoding, level: u32) -> u64 {
+    let mib = match (encoding, level) {
+        (Encoding::Zstd, 4..=8) | (Encoding::Bzip2, 5..) | (Encoding::Xz, ..=1) => 10,
+        (Encoding::Xz, 2) => 17,
+        (Encoding::Zstd, 9..=11) | (Encoding::Brotli, 4..=8) | (Encoding::Xz, 3) => 32,
+        (Encoding::Brotli, 9..) | (Encoding::Xz, 4) => 48,
+        (Encoding::Zstd, 12..=19) | (Encoding::Xz, 5 | 6) => 96,
+        (Encoding::Zstd, 20) | (Encoding::Xz, 7) => 196,
+        (Encoding::Zstd, 21) | (Encoding::Xz, 8) => 388,
+        (Encoding::Zstd, 22..) | (Encoding::Xz, 9..) => 772,
+        _ => 0,
+    };
+    mib << 20
+}
+
 /// Bytes that are encoded on the thread that has them. More would keep it from its other connections, at high levels for seconds.
 fn brief(encoding: Encoding, level: u32) -> usize {
     match encoding {

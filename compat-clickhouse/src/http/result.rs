@@ -1,7 +1,7 @@
 //! A result on its way out: progress while it is computed, its bytes piece by piece, errors in the middle.
 
 use super::answer::{Answer, put, summary};
-use super::encode::Encoder;
+use super::encode::{Encoder, working_bytes};
 use super::request::Parameters;
 use super::wire::Wire;
 use super::{Body, full, session, status};
@@ -84,6 +84,21 @@ fn writer_for(rows: &RowStream, name: Option<String>, q: &Running) -> Result<(&'
     Ok((found, format::writer(found.name, &rows.header, &options)?))
 }
 
+/// Of the server's memory: at its highest levels an encoder takes hundreds of MiB, however short the answer.
+fn room_to_encode(rows: &RowStream, answer: &Answer) -> Result<Reservation> {
+    let mut held = rows.hold_beside();
+    if let Some(encoding) = answer.encoding
+        && let bytes @ 1.. = working_bytes(encoding, answer.level)
+    {
+        held.grow(bytes).map_err(Error::from).map_err(|e| {
+            let (name, level) = (encoding.name(), answer.level);
+            let way = format!("Encoding {name} needs it at http_zlib_compression_level {level}: ask for a lower one");
+            Error { message: format!("{}. {way}", e.message.trim_end_matches('.')), ..e }
+        })?;
+    }
+    Ok(held)
+}
+
 /// The answer with a query's rows. Its status waits for the first block.
 pub(super) async fn rows(
     mut rows: RowStream,
@@ -92,6 +107,7 @@ pub(super) async fn rows(
     answer: &Answer,
 ) -> Result<Response<Body>> {
     let (found, writer) = writer_for(&rows, format, &q).inspect_err(|e| rows.fail(e))?;
+    let encoding = room_to_encode(&rows, answer).inspect_err(|e| rows.fail(e))?;
     let encoder = Encoder::new(answer.frames, answer.encoding, answer.level)?;
     let (counters, memory) = (Arc::clone(&rows.counters), Arc::clone(rows.memory()));
     let (service, started, progress, wire) = (Arc::clone(&q.service), q.started, q.progress, Arc::clone(&q.wire));
@@ -102,6 +118,7 @@ pub(super) async fn rows(
         rows,
         writer,
         encoder,
+        _encoding: encoding,
         first,
         rest: None,
         text: Vec::new(),
@@ -163,6 +180,8 @@ struct Pump {
     rows: RowStream,
     writer: Box<dyn Writer>,
     encoder: Encoder,
+    /// What the encoder works in.
+    _encoding: Reservation,
     first: Option<Block>,
     /// What is left of a block that is too large for one piece.
     rest: Option<Block>,

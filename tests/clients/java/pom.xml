@@ -48,7 +48,7 @@
         <version>3.7.0</version>
         <configuration>
           <trimStackTrace>true</trimStackTrace>
-          <argLine>-Xmx512m -Duser.timezone=UTC</argLine>
+          <argLine>-Xmx512m --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC</argLine>
           <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
             <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
           </statelessTestsetReporter>
