@@ -9,6 +9,7 @@ import time
 
 import lz4.block
 import lz4.frame
+import clickhouse_connect
 import pytest
 
 from lib.peer import own_database
@@ -161,3 +162,12 @@ def test_php_finds_headers_by_their_spelling(send, settings):
     _, headers, body = send(f"/?{settings}", JS, "SELECT '\\r\\nx-clickhouse-a: b\\r\\n\\r\\n' WHERE NOT sleep(0.1) FORMAT RawBLOB")
     assert {"X-ClickHouse-Summary", "X-ClickHouse-Query-Id", "X-ClickHouse-Server-Display-Name"} <= set(headers.keys())
     assert body == b"\r\nx-clickhouse-a: b\r\n\r\n"
+
+
+def test_native_of_a_protocol_begins_with_its_rows(server):
+    """By these bytes clickhouse-connect decides whether to use the protocol, which alone tells the zone of a DateTime."""
+    client = server.client()
+    assert client.raw("SELECT 1 AS check FORMAT Native", client_protocol_version=54405)[8:] == b"\x01\x01\x05check\x05UInt8\x01"
+    assert client.raw("SELECT 1 AS check WHERE 0 FORMAT Native", client_protocol_version=54405) == b""
+    connect = clickhouse_connect.get_client(host="127.0.0.1", port=server.port("clickhouse-http"))
+    assert connect.query("SELECT toDateTime(0, 'Asia/Tokyo')").first_row[0].hour == 9

@@ -113,7 +113,7 @@ pub fn writer(name: &str, header: &[(String, Type)], options: &FormatOptions) ->
         }
         Kind::Markdown => Box::new(upright::Markdown::new(header, o)),
         Kind::MessagePack => Box::new(message_pack::MessagePack { uuid: o.message_pack_uuid }),
-        Kind::Native => Box::new(Native { framing: Framing { revision: o.native_revision }, header }),
+        Kind::Native => Box::new(Native { framing: Framing { revision: o.native_revision } }),
         Kind::Npy => Box::new(npy::Npy::new(&header)?),
         Kind::Null => Box::new(Null),
         Kind::Odbc => Box::new(odbc::Odbc { header, options: o }),
@@ -157,19 +157,13 @@ impl Writer for Null {
     }
 }
 
+/// No block without rows stands first, as one does on the native port: clickhouse-connect would take that for a server that does not
+/// know `client_protocol_version`.
 struct Native {
     framing: Framing,
-    header: Vec<(String, Type)>,
 }
 
 impl Writer for Native {
-    fn begin(&mut self, out: &mut Vec<u8>) -> Result<()> {
-        // Clients of the protocol take names and types from a block without rows.
-        if self.framing.revision == 0 {
-            return Ok(());
-        }
-        self.framing.write(&empty(&self.header), out)
-    }
     fn block(&mut self, block: &Block, out: &mut Vec<u8>) -> Result<()> {
         self.framing.write(block, out)
     }
