@@ -3,6 +3,29 @@
 use super::*;
 use olly_types::Code;
 
+/// Words that may follow the name of a column in the place of a type.
+const COLUMN_PROPERTIES: &[&str] = &[
+    "NULL",
+    "NOT NULL",
+    "DEFAULT",
+    "MATERIALIZED",
+    "ALIAS",
+    "EPHEMERAL",
+    "COMMENT",
+    "CODEC",
+    "STATISTICS",
+    "TTL",
+    "PRIMARY KEY",
+    "AUTO_INCREMENT",
+    "COLLATE",
+    "SETTINGS",
+    "REMOVE",
+    "MODIFY",
+    "RESET",
+    "FIRST",
+    "AFTER",
+];
+
 impl Parser<'_> {
     /// At CREATE, ATTACH or REPLACE.
     pub(super) fn create(&mut self) -> Parsed<StatementKind> {
@@ -359,7 +382,13 @@ impl Parser<'_> {
             span: start,
         };
         if !self.at_column_property() && matches!(self.peek().kind, TokenKind::BareWord | TokenKind::QuotedIdent) {
-            c.data_type = Some(self.data_type()?);
+            let ty = self.data_type()?;
+            // In quotes too: the name of a type is written without them.
+            let family = ty.text.split('(').next().unwrap_or_default();
+            if COLUMN_PROPERTIES.iter().any(|word| word.eq_ignore_ascii_case(family)) {
+                return self.expected("type name");
+            }
+            c.data_type = Some(ty);
         }
         if self.kw("COLLATE") {
             c.collate = Some(self.ident()?);
@@ -403,28 +432,7 @@ impl Parser<'_> {
     }
 
     pub(super) fn at_column_property(&mut self) -> bool {
-        const WORDS: &[&str] = &[
-            "NULL",
-            "NOT NULL",
-            "DEFAULT",
-            "MATERIALIZED",
-            "ALIAS",
-            "EPHEMERAL",
-            "COMMENT",
-            "CODEC",
-            "STATISTICS",
-            "TTL",
-            "PRIMARY KEY",
-            "AUTO_INCREMENT",
-            "COLLATE",
-            "SETTINGS",
-            "REMOVE",
-            "MODIFY",
-            "RESET",
-            "FIRST",
-            "AFTER",
-        ];
-        WORDS.iter().any(|w| self.at_words(w))
+        COLUMN_PROPERTIES.iter().any(|w| self.at_words(w))
     }
 
     /// A key word that nothing of its own follows is the name of a column: `ttl`, `comment || 'x'`, `ttl COMMENT 'x'`.
