@@ -6,8 +6,9 @@ import pytest
 from test_otlp_http import post
 
 
-@pytest.mark.parametrize("ttl", ["toDateTime(Timestamp) + INTERVAL 7 DAY WHERE Body != 'kept', toDateTime(Timestamp) + INTERVAL 365 DAY", "toDateTime(Timestamp) + INTERVAL 7 DAY WHERE Body != 'kept'"])
-def test_a_flag_that_is_raised_ends_no_rule_that_it_cannot_say(own, ttl):
+@pytest.mark.parametrize("ttl", ["toDateTime(Timestamp) + INTERVAL 7 DAY WHERE Body != 'kept', toDateTime(Timestamp) + INTERVAL 365 DAY", "toDateTime(Timestamp) + INTERVAL 7 DAY WHERE Body != 'kept'",
+                                 "toDateTime(Timestamp) + toIntervalDay(365)"])
+def test_a_flag_that_is_raised_ends_no_rule_that_may_keep_rows_longer(own, ttl):
     server = own("--retention-logs", "7d").start()
     server.query(f"ALTER TABLE otel_logs MODIFY TTL {ttl}")
     shown = server.query("SHOW CREATE otel_logs")

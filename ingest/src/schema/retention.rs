@@ -1,6 +1,6 @@
 //! How long the default tables keep their rows: what a start gives them, and the tables that it makes.
 //!
-//! Invariant: a TTL gets shorter only at a start whose flag is another than that of the start before.
+//! Invariant: a TTL gets shorter only at a start whose flag is lower than that of the start before.
 
 use super::{DATABASE, TABLES, TableDef, uuid_of};
 use olly_types::catalog::{CatalogCommand, Database};
@@ -72,12 +72,6 @@ fn wraps(present: &TableSchema, wanted: &TableSchema) -> bool {
     present.ttl_text == format!("toDateTime({}) + {}", time.name, interval_text(ttl.seconds))
 }
 
-/// Whether a table's TTL is one that a flag gives.
-fn is_plain(table: &TableSchema) -> bool {
-    let time = table.event_time.and_then(|id| table.column(id));
-    time.zip(table.ttl.as_ref()).is_some_and(|(time, ttl)| table.ttl_text == ttl_text(&time.name, ttl.seconds))
-}
-
 /// A table that has noted the retention of `wanted`; None where it has already. It gets that TTL too, if it is the server's own and in
 /// its place.
 fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
@@ -90,11 +84,10 @@ fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
     }
     let noted = noting(present, wanted.retention);
     let ttl = present.event_time.zip(wanted.ttl).map(|(column, ttl)| Ttl { column, seconds: ttl.seconds });
-    // Who raises the retention means to end no rule that a flag cannot say. Earlier versions did not note whether it is raised.
+    // Who raises the retention means to lose no row. Earlier versions did not note whether it is raised.
     let takes_none =
         |ttl: &Ttl| present.ttl.as_ref().is_some_and(|own| own.column == ttl.column && own.seconds <= ttl.seconds);
-    let is_another_flag = present.retention.is_some() && !present.detached && is_plain(present);
-    let Some(ttl) = ttl.filter(|ttl| is_in_place && (!may_be_raised || is_another_flag || takes_none(ttl))) else {
+    let Some(ttl) = ttl.filter(|ttl| is_in_place && (!may_be_raised || takes_none(ttl))) else {
         return Some(noted);
     };
     if present.ttl_text != wanted.ttl_text {
@@ -193,7 +186,8 @@ mod tests {
         let kept = retained(&earlier, of(60)).unwrap();
         assert_eq!((seconds(&kept), &kept.ttl_text), ((900, Some(60)), &earlier.ttl_text));
         assert!(retained(&kept, of(60)).is_none());
-        assert_eq!(seconds(&retained(&kept, of(120)).unwrap()), (120, Some(120)));
+        assert_eq!(seconds(&retained(&kept, of(120)).unwrap()), (900, Some(120)));
+        assert_eq!(seconds(&retained(&kept, of(30)).unwrap()), (30, Some(30)));
     }
 
     #[test]
