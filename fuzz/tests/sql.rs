@@ -53,6 +53,8 @@ fn seeds() -> Vec<Vec<u8>> {
         b"INSERT INTO d.t (a, b) SELECT 1, [('x', map('k', 2))] FROM numbers(10) SETTINGS max_threads = 1".to_vec(),
         b"EXPLAIN SELECT 1; SHOW TABLES FROM d; KILL QUERY WHERE query_id = 'x'; SET a = 1".to_vec(),
         b"SELECT INTERVAL t.* FR M".to_vec(),
+        b"SELECT [(1,)].1, ((SELECT 1)).1, f() OVER (ORDER BY x % y).1 SETTINGS a = (()), b = {'': ('')}; SHOW CREATE SETTINGS".to_vec(),
+        b"CREATE TABLE t (a f('' = (2), (1, (2)), `\\a`.b, g(tinyint() signed))) (SELECT 1 SETTINGS a) SETTINGS b".to_vec(),
     ];
     for file in files {
         let text = std::fs::read(&file).unwrap();

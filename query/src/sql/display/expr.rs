@@ -78,7 +78,8 @@ impl Writer {
             }
             ExprKind::Columns(c) => self.columns(c),
             ExprKind::Function(f) => {
-                let around = std::mem::replace(&mut self.operand, operand);
+                // What stands in parentheses that were written is no operand.
+                let around = std::mem::replace(&mut self.operand, operand && !(e.parenthesized && keep));
                 self.function(f);
                 self.operand = around;
             }
@@ -273,10 +274,12 @@ impl Writer {
             }
             (Some(Operator::TupleElement), [a, b]) => {
                 let called = match &a.kind {
-                    ExprKind::Function(f) => f.name != "tuple" || f.over.is_some(),
+                    ExprKind::Function(f) => {
+                        !a.parenthesized && (!matches!(f.name.as_str(), "tuple" | "array") || f.over.is_some())
+                    }
                     kind => matches!(kind, ExprKind::Subquery(_)),
                 };
-                if called && a.alias.is_none() && !a.parenthesized {
+                if called && a.alias.is_none() {
                     self.push("(");
                     self.expr(a, false);
                     self.push(")");

@@ -332,7 +332,7 @@ pub fn write_literal(out: &mut String, l: &Literal) {
     write_literal_with(out, l, "tuple");
 }
 
-/// A literal as the text of a value, which a query's parameter is: `(1)` is a tuple there.
+/// A literal as the text of a value, which a query's parameter and that of a setting are: `(1)` is a tuple there.
 pub fn write_value(out: &mut String, l: &Literal) {
     write_literal_with(out, l, "");
 }

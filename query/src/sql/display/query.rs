@@ -489,7 +489,7 @@ impl Writer {
             }
             w.push(" = ");
             match &s.value {
-                SettingValue::Literal(l) => write_literal(&mut w.out, l),
+                SettingValue::Literal(l) => write_value(&mut w.out, l),
                 SettingValue::Default => w.push("DEFAULT"),
                 SettingValue::Parameter(p) => w.parameter(p),
                 SettingValue::Function(f) => w.call(f),

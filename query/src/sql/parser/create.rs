@@ -182,6 +182,7 @@ impl Parser<'_> {
             return Err(None);
         } else if self.at(TokenKind::LParen) && self.at_subquery_at(1) {
             t.source = CreateSource::Query { query: self.query()?, empty: false };
+            self.storage(&mut t.storage)?;
         }
         if t.comment.is_none() && self.kw("COMMENT") {
             t.comment = Some(self.string()?);
@@ -385,7 +386,10 @@ impl Parser<'_> {
             let ty = self.data_type()?;
             // In quotes too: the name of a type is written without them.
             let family = ty.text.split('(').next().unwrap_or_default();
-            if COLUMN_PROPERTIES.iter().any(|word| word.eq_ignore_ascii_case(family)) {
+            if COLUMN_PROPERTIES
+                .iter()
+                .any(|words| words.split(' ').next().is_some_and(|w| w.eq_ignore_ascii_case(family)))
+            {
                 return self.expected("type name");
             }
             c.data_type = Some(ty);

@@ -98,7 +98,14 @@ impl Parser<'_> {
                         let span = n.span;
                         items.push(self.node(ExprKind::Identifier(vec![n]), span, 0)?);
                     }
-                    items.push(self.bare_expr()?);
+                    let item = self.bare_expr()?;
+                    if !matches!(item.kind, ExprKind::Identifier(_) | ExprKind::Asterisk(_) | ExprKind::Columns(_))
+                        || item.parenthesized
+                    {
+                        self.pos = save;
+                        return self.expected("identifier");
+                    }
+                    items.push(item);
                 }
             }
         }

@@ -74,6 +74,10 @@ impl Parser<'_> {
 
     /// Whether parts of a list in parentheses have directions. `from`: how many tokens stand before it.
     fn directions_follow(&mut self, from: usize) -> bool {
+        // Those of a subquery are its own.
+        if self.peek_at(from).kind == TokenKind::LParen && self.at_subquery_at(from + 1) {
+            return false;
+        }
         let mut open = 0;
         for i in from.. {
             let kind = self.peek_at(i).kind;

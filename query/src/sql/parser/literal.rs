@@ -101,6 +101,11 @@ impl Parser<'_> {
                     }
                     Ok(Literal::Map(out))
                 }
+                // As one of a single element is written.
+                _ if p.peek_at(1).kind == TokenKind::LParen && p.at_words("TUPLE") => {
+                    p.pos += 2;
+                    Ok(Literal::Tuple(p.literals_until(TokenKind::RParen)?))
+                }
                 _ if p.kw("NULL") => Ok(Literal::Null),
                 _ if p.kw("TRUE") => Ok(Literal::Bool(true)),
                 _ if p.kw("FALSE") => Ok(Literal::Bool(false)),
@@ -264,6 +269,7 @@ impl Parser<'_> {
                     p.advance();
                     // The width is forgotten, as in ClickHouse.
                     out.truncate(arguments);
+                    out.get_mut(name..).into_iter().for_each(str::make_ascii_uppercase);
                     out.push(' ');
                     out.push_str(sign);
                 } else if out.get(name..arguments).zip(out.get(arguments..)).is_some_and(|(n, a)| say_nothing(n, a)) {
@@ -305,7 +311,7 @@ impl Parser<'_> {
                         let s = self.string()?;
                         super::super::display::write_string(out, &s);
                     } else {
-                        out.push_str(&self.dotted_ident()?.value);
+                        super::super::display::write_ident(out, &self.dotted_ident()?.value);
                     }
                     return Ok(());
                 }
@@ -315,7 +321,7 @@ impl Parser<'_> {
                     out.push(' ');
                 } else if next.kind == TokenKind::Dot {
                     let name = self.dotted_ident()?;
-                    out.push_str(&name.value);
+                    super::super::display::write_ident(out, &name.value);
                     if matches!(self.peek().kind, TokenKind::Comma | TokenKind::RParen) {
                         return Ok(());
                     }
@@ -333,7 +339,7 @@ impl Parser<'_> {
         if self.eat(TokenKind::Eq) {
             out.push_str(" = ");
             let v = self.setting_literal()?;
-            super::super::display::write_literal(out, &v);
+            super::super::display::write_value(out, &v);
         }
         Ok(())
     }

@@ -114,10 +114,7 @@ impl Parser<'_> {
         }
         let temporary = self.kw("TEMPORARY");
         for (word, kind) in OBJECTS {
-            if self.at_words(word)
-                && !matches!(self.peek_at(1).kind, TokenKind::Dot)
-                && !["FORMAT", "INTO", "SETTINGS"].iter().any(|w| self.word_at(1, w))
-            {
+            if self.at_words(word) && !matches!(self.peek_at(1).kind, TokenKind::Dot) {
                 self.advance();
                 return self.show_object(*kind, temporary);
             }

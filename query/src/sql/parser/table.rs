@@ -137,7 +137,7 @@ impl Parser<'_> {
             let offset = if self.kw("OFFSET") { Some(self.sample_ratio()?) } else { None };
             t.sample = Some(Sample { ratio, offset });
         }
-        if t.alias.is_none() && (self.kw("AS") || self.at_alias()) {
+        if t.alias.is_none() && t.sample.is_none() && (self.kw("AS") || self.at_alias()) {
             t.alias = Some(self.ident()?);
         }
         t.span = self.span_from(start);
