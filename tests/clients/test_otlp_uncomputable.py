@@ -1,4 +1,4 @@
-"""Rows of OTLP for which a CHECK, a TTL or a default of their table cannot be computed: they alone are refused, and their sender is told why."""
+"""Rows of OTLP for which a CHECK, a TTL, a default or a view of their table cannot be computed: they alone are refused, and their sender is told why."""
 import time
 
 import pytest
@@ -297,3 +297,36 @@ def test_the_times_of_traces_are_those_of_the_spans_that_are_stored(own):
     now = time.time_ns()
     assert send_spans(server, (1, "1", now, now), (2, "never", now, now)) == 1
     assert server.query("SELECT TraceId FROM otel_traces_trace_id_ts") == server.query("SELECT TraceId FROM otel_traces")
+
+
+@pytest.mark.parametrize("view", ["ENGINE = Memory AS SELECT toUInt16(Body) AS n FROM otel_logs", "TO numbers AS SELECT Body AS n FROM otel_logs",
+                                  "TO numbers AS SELECT sum(toUInt16(Body)) AS n FROM otel_logs GROUP BY ServiceName"])
+def test_a_view_that_fails_for_some_rows_costs_no_others(own, service, view):
+    server = own().start()
+    server.query("CREATE TABLE numbers (n UInt16) ENGINE = Memory")
+    server.query("CREATE MATERIALIZED VIEW bodies ENGINE = Memory AS SELECT Body FROM otel_logs")
+    server.query(f"CREATE MATERIALIZED VIEW v {view}")
+    told = send_bodies(server, service, *WORDS)
+    assert told.rejected_log_records == 3
+    assert told.error_message.startswith("3 rejected: a materialized view fails") and "'never'" in told.error_message and "default.v" in told.error_message
+    for table in ("otel_logs", "bodies"):
+        assert server.query(f"SELECT Body FROM {table} ORDER BY Body").split() == ["1", "2", "3", "4"]
+    assert server.query("SELECT sum(n) FROM v") == "10\n"
+
+
+@pytest.mark.parametrize("bad, most", [(3, 3), (12, 500)])
+def test_of_many_such_rows_the_neighbours_go_too_and_are_counted(own, service, bad, most):
+    server = own().start()
+    server.query("CREATE MATERIALIZED VIEW v ENGINE = Memory AS SELECT toUInt16(Body) AS n FROM otel_logs")
+    bodies = ["never" if n % (3000 // bad) == 7 else str(n) for n in range(3000)]
+    rejected = send_bodies(server, service, *bodies).rejected_log_records
+    assert bad <= rejected <= most
+    assert count(server, service) == int(server.query("SELECT uniqExact(n) FROM v")) == int(server.query("SELECT count() FROM v")) == 3000 - rejected
+
+
+def test_so_are_the_times_of_traces_where_a_view_fails(own):
+    server, now = own().start(), time.time_ns()
+    server.query("ALTER TABLE otel_traces_trace_id_ts ADD COLUMN short String MATERIALIZED left(TraceId, 2)")
+    server.query("CREATE MATERIALIZED VIEW v ENGINE = Memory AS SELECT toUInt16(SpanName) AS n FROM otel_traces")
+    assert send_spans(server, *[(trace, "never" if trace % 2 else "1", now, now) for trace in range(1, 9)]) == 4
+    assert server.query("SELECT short FROM otel_traces_trace_id_ts ORDER BY ALL").split() == ["02", "04", "06", "08"]

@@ -114,6 +114,8 @@ pub enum Cause {
     Check(String),
     /// A constraint or a TTL cannot be computed: the error of the first such row.
     Error(String),
+    /// A materialized view fails for it, or for rows that it could not be told from: the first error.
+    View(String),
 }
 
 /// Blocks as they are to be proposed, and what was taken out of them.

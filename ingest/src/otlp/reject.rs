@@ -21,10 +21,11 @@ pub enum Reason {
     TooManyPartitions,
     Constraint,
     Uncomputable,
+    View,
 }
 
 impl Reason {
-    pub const ALL: [Reason; 11] = [
+    pub const ALL: [Reason; 12] = [
         Reason::TooOld,
         Reason::TooNew,
         Reason::TimeOutOfRange,
@@ -36,6 +37,7 @@ impl Reason {
         Reason::TooManyPartitions,
         Reason::Constraint,
         Reason::Uncomputable,
+        Reason::View,
     ];
 
     /// The `reason` label of the metric.
@@ -52,6 +54,7 @@ impl Reason {
             Reason::TooManyPartitions => "too_many_partitions",
             Reason::Constraint => "constraint",
             Reason::Uncomputable => "uncomputable",
+            Reason::View => "view",
         }
     }
 
@@ -69,6 +72,7 @@ impl Reason {
             Reason::TooManyPartitions => "the request has records of more than 100 days",
             Reason::Constraint => "a CHECK does not hold",
             Reason::Uncomputable => "a CHECK, a TTL or a default cannot be computed",
+            Reason::View => "a materialized view fails for them, or for records beside them",
         }
     }
 }
@@ -101,8 +105,8 @@ pub struct Rejections {
     times: [Option<i64>; Reason::ALL.len()],
     /// Those of [`Reason::Constraint`], each with its table.
     constraints: BTreeSet<String>,
-    /// The error of the first of [`Reason::Uncomputable`], with its table.
-    error: Option<String>,
+    /// The error of the first one, with its table, where that is the reason.
+    errors: [Option<String>; Reason::ALL.len()],
 }
 
 impl Rejections {
@@ -124,11 +128,15 @@ impl Rejections {
                 self.add(Reason::Constraint, rows);
                 self.constraints.insert(format!("`{constraint}` of {table}"));
             }
-            Cause::Error(error) => {
-                self.add(Reason::Uncomputable, rows);
-                // It may quote the whole of a value.
-                self.error.get_or_insert_with(|| format!("the first in {table}: {error:.500}"));
-            }
+            Cause::Error(error) => self.add_failed(Reason::Uncomputable, rows, &table, &error),
+            Cause::View(error) => self.add_failed(Reason::View, rows, &table, &error),
+        }
+    }
+    fn add_failed(&mut self, reason: Reason, rows: u64, table: &str, error: &str) {
+        self.add(reason, rows);
+        if let Some(first) = self.errors.get_mut(reason as usize) {
+            // It may quote the whole of a value.
+            first.get_or_insert_with(|| format!("the first in {table}: {error:.500}"));
         }
     }
     pub fn count(&self, reason: Reason) -> u64 {
@@ -154,7 +162,7 @@ impl Rejections {
             for constraint in self.constraints.iter().filter(|_| reason == Reason::Constraint) {
                 let _ = write!(out, " ({constraint})");
             }
-            if let Some(error) = self.error.as_ref().filter(|_| reason == Reason::Uncomputable) {
+            if let Some(error) = self.errors.get(reason as usize).and_then(Option::as_ref) {
                 let _ = write!(out, " ({error})");
             }
         }

@@ -7,6 +7,7 @@ mod block_order;
 mod complete;
 mod file;
 mod fold;
+mod halves;
 mod ids;
 mod input;
 mod made;

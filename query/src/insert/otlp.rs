@@ -5,6 +5,7 @@
 
 use super::arrival;
 use super::complete::{BatchCompleter, Completer};
+use super::halves::{Sifted, sifted};
 use super::storable::Storable;
 use super::views::{Followers, are_followed, has_all_columns, weigh, with_rows_of_views};
 use super::write::stored;
@@ -13,7 +14,7 @@ use crate::engine::Engine;
 use crate::engine::execute::server_env;
 use crate::exec::{Ending, QueryEnv};
 use crate::sql::display::format_expr;
-use arrow::array::{BooleanArray, BooleanBufferBuilder};
+use arrow::array::BooleanArray;
 use arrow::buffer::BooleanBuffer;
 use async_trait::async_trait;
 use olly_types::batch::Batch;
@@ -52,19 +53,70 @@ impl InsertPipeline for Engine {
         let place = PLACES.acquire().await.map_err(|e| Error::new(Code::LogicalError, e.to_string()))?;
         let work = move || {
             let _place = place;
-            let mut done = if is_altered { completed(&env, done.blocks, derive)? } else { done };
-            if are_followed(&*env.shared.catalog, &done.blocks) {
-                let blocks = done.blocks.into_iter().map(|mut block| {
-                    let answered = settle_trace_times(&*env.shared.catalog, &mut block);
-                    with_rows_of_views(&env, block, &Followers::but_for(answered))
-                });
-                done.blocks = blocks.collect::<Result<_>>()?;
-            }
-            Ok(done)
+            let done = if is_altered { completed(&env, done.blocks, derive)? } else { done };
+            if are_followed(&*env.shared.catalog, &done.blocks) { followed(&env, done, derive) } else { Ok(done) }
         };
         let worked = shared.runtime.spawn_blocking(work).await;
         worked.map_err(|e| Error::new(Code::LogicalError, format!("an insert's thread failed: {e}")))?
     }
+}
+
+/// How often the views of a block are computed in search of the rows that make them fail. That finds five of thousands, and any among 64.
+const TRIES_OF_VIEWS: usize = 128;
+
+/// The blocks with the rows of their views, and without those for which a view fails.
+///
+/// # Errors
+/// A view's, where it is no fault of single rows, or no row is left.
+fn followed(env: &Arc<QueryEnv>, done: Completed, derive: Derive) -> Result<Completed> {
+    let Completed { blocks: given, mut violations } = done;
+    let (catalog, mut blocks, mut refusal) = (&*env.shared.catalog, Vec::with_capacity(given.len()), None);
+    let with_views = |mut block: WriteBlock| {
+        let answered = settle_trace_times(catalog, &mut block);
+        with_rows_of_views(env, block, &Followers::but_for(answered))
+    };
+    for block in given {
+        let Some(first) = block.sections.first() else { continue };
+        let (rows, mut whole) = (first.batch.rows, None);
+        let of_some = |some: &Range<usize>| {
+            env.cancel.check()?;
+            if some.len() < rows {
+                let picked = BooleanBuffer::collect_bool(rows, |row| some.contains(&row));
+                return with_views(only(env, &block, picked, derive)?).map(drop);
+            }
+            whole = Some(with_views(block.clone())?);
+            Ok(())
+        };
+        let Some(Sifted { good, error }) = sifted(rows, TRIES_OF_VIEWS, of_some)? else {
+            blocks.extend(whole);
+            continue;
+        };
+        let lost = rows - good.count_set_bits();
+        if lost < rows {
+            blocks.push(with_views(only(env, &block, good, derive)?)?);
+        }
+        let table = catalog.table_by_id(first.table).map_or_else(Arc::default, |table| Arc::clone(&table.name));
+        violations.push(Violation { table, cause: Cause::View(error.message.clone()), rows: lost as u64 });
+        refusal.get_or_insert(error);
+    }
+    match refusal {
+        Some(error) if blocks.is_empty() => Err(error),
+        _ => Ok(Completed { blocks, violations }),
+    }
+}
+
+/// A block with some rows of its first section, and what is made of these in the place of a second.
+fn only(env: &Arc<QueryEnv>, block: &WriteBlock, rows: BooleanBuffer, derive: Derive) -> Result<WriteBlock> {
+    let mut block = block.clone();
+    let Some((first, second)) = block.sections.split_first_mut() else { return Ok(block) };
+    keep(&mut first.batch, rows)?;
+    let Some(second) = second.first_mut() else { return Ok(block) };
+    *second = derive(&*env.shared.catalog, first)?;
+    // Its table may have columns of its own too.
+    let second = block.sections.split_off(1);
+    let completed = completed(env, vec![WriteBlock { sections: second, bytes: 0, ..block.clone() }], derive)?;
+    block.sections.extend(completed.blocks.into_iter().flat_map(|made| made.sections));
+    Ok(block)
 }
 
 /// An error that is the fault of a definition as one that passes: a sender drops what is refused, unless it is told to send it again.
@@ -208,8 +260,8 @@ fn completer_of(
     BatchCompleter::new(env, table, batch, |id| columns.iter().chain(&read).any(|c| c.id == *id), checked)
 }
 
-/// Takes the rows out of a batch for which a constraint, a TTL, or a column that they cannot be stored without, cannot be computed. An
-/// error names no row, so they are found by halves. What fails without any rows, or at a limit, is not their fault, and takes none.
+/// Takes the rows out of a batch for which a constraint, a TTL, or a column that they cannot be stored without, cannot be computed.
+/// What fails without any rows, or at a limit, is not their fault, and takes none.
 fn take_failing(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, batch: &mut Batch) -> Result<Option<Violation>> {
     // Views get all columns, whichever they read.
     let views = env.shared.catalog.views_of(&table.database, &table.name);
@@ -220,35 +272,21 @@ fn take_failing(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, batch: &mut Batch
     };
     let all = checks.read_of(batch)?;
     let compute = |rows: &Range<usize>| {
+        env.cancel.check()?;
         let arrays = all.iter().map(|a| Some(a.as_ref()?.slice(rows.start, rows.len()))).collect();
         checks.complete(env, rows.len(), arrays, |_, _| {}).map(drop)
     };
     if compute(&(0..0)).is_err() {
         return Ok(None);
     }
-    let (mut kept, mut first) = (BooleanBufferBuilder::new(batch.rows), None);
-    let mut open = Vec::from_iter(Some(0..batch.rows));
-    while let Some(rows) = open.pop() {
-        env.cancel.check()?;
-        match compute(&rows) {
-            Ok(()) => kept.append_n(rows.len(), true),
-            Err(e) if e.is_cut_short() => return Ok(None),
-            Err(e) if rows.len() <= 1 => {
-                kept.append_n(rows.len(), false);
-                first.get_or_insert(e.message);
-            }
-            Err(_) => {
-                let middle = rows.start.midpoint(rows.end);
-                open.extend([middle..rows.end, rows.start..middle]);
-            }
-        }
-    }
-    let Some(error) = first else { return Ok(None) };
+    let Ok(Some(Sifted { good, error })) = sifted(batch.rows, usize::MAX, compute) else {
+        return env.cancel.check().map(|()| None);
+    };
     let before = batch.rows;
-    keep(batch, kept.finish())?;
+    keep(batch, good)?;
     Ok(Some(Violation {
         table: Arc::clone(&table.name),
-        cause: Cause::Error(error),
+        cause: Cause::Error(error.message),
         rows: (before - batch.rows) as u64,
     }))
 }
