@@ -32,8 +32,8 @@ struct TextIndex {
 }
 
 impl TextIndex {
-    fn all(table: &TableSchema) -> impl Iterator<Item = TextIndex> {
-        table.indexes.iter().filter_map(TextIndex::of)
+    fn all(table: &TableSchema, is_final: bool) -> impl Iterator<Item = TextIndex> {
+        table.indexes.iter().filter_map(move |index| TextIndex::of(index, is_final))
     }
 
     /// What its preprocessor calls the text: the name of a column without quotes.
@@ -62,7 +62,7 @@ impl TextIndex {
         is_same_tokenizer(sought, self.tokenizer.as_deref().unwrap_or(USUAL))
     }
 
-    fn of(index: &IndexDef) -> Option<TextIndex> {
+    fn of(index: &IndexDef, is_final: bool) -> Option<TextIndex> {
         let kind = (index.family() == "text").then(|| expression_of(&index.kind).ok())??;
         let ast::ExprKind::Function(kind) = &kind.kind else { return None };
         let option = |name: &str| {
@@ -90,7 +90,7 @@ impl TextIndex {
             tokenizer,
             preprocessor,
             has_postprocessor,
-            is_final: false,
+            is_final,
         })
     }
 }
@@ -271,7 +271,7 @@ impl Binder<'_> {
             let map = source.scan.as_ref().and_then(|scan| map_of(&unmarked(itself(text)), &scan.borrow()));
             let map = map.or_else(|| written.clone());
             let all_values = map.map(|map| format!("mapValues({map})"));
-            for index in TextIndex::all(&own).map(|index| TextIndex { is_final, ..index }).filter(matters) {
+            for index in TextIndex::all(&own, is_final).filter(matters) {
                 if all_values.as_ref() == Some(&index.expression)
                     || self.table_expression(table, &index.name, &index.expression, s)?.key()
                         == unmarked(itself(text)).key()
@@ -314,8 +314,7 @@ impl Binder<'_> {
         let doubtful = |scan: &Rc<std::cell::RefCell<crate::plan::Scan>>| {
             let table = schema(scan);
             let is_final = s.sources.iter().flat_map(|source| &source.folded_table).any(|own| own.id == table.id);
-            let mut indexes = TextIndex::all(&table).map(|index| TextIndex { is_final, ..index });
-            indexes.find(|index| matters(index) && may_be(&scan.borrow(), index))
+            TextIndex::all(&table, is_final).find(|index| matters(index) && may_be(&scan.borrow(), index))
         };
         match self.scans.borrow().iter().find_map(doubtful) {
             Some(index) => Err(Error::unsupported(format!(

@@ -18,6 +18,7 @@ use arrow::array::BinaryViewArray;
 use arrow::buffer::{Buffer, ScalarBuffer};
 use bytes::Bytes;
 use hashbrown::HashMap;
+use olly_types::text::{is_written_hex, written_bytes};
 use olly_types::views::{view, view_in};
 use std::sync::Arc;
 
@@ -60,15 +61,15 @@ fn encode_with(values: &[&[u8]], out: &mut Vec<u8>, nested: bool) {
     if values.iter().all(|v| is_uuid(v)) {
         out.u8(UUID);
         for v in values {
-            out.extend(v.split(|b| *b == b'-').flat_map(unhex));
+            out.extend(v.split(|b| *b == b'-').flat_map(written_bytes));
         }
         return;
     }
-    if values.iter().all(|v| v.len() % 2 == 0 && v.iter().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'))) {
+    if values.iter().all(|v| is_written_hex(v)) {
         out.u8(HEX);
         ints::encode(&values.iter().map(|v| v.len() as u64 / 2).collect::<Vec<_>>(), out);
         for v in values {
-            out.extend(unhex(v));
+            out.extend(written_bytes(v));
         }
         return;
     }
@@ -124,11 +125,6 @@ fn is_uuid(text: &[u8]) -> bool {
             8 | 13 | 18 | 23 => *b == b'-',
             _ => matches!(b, b'0'..=b'9' | b'a'..=b'f'),
         })
-}
-
-fn unhex(text: &[u8]) -> impl Iterator<Item = u8> + '_ {
-    let digit = |b: u8| if b <= b'9' { b.wrapping_sub(b'0') } else { b.wrapping_sub(b'a' - 10) };
-    text.as_chunks().0.iter().map(move |[a, b]| digit(*a) << 4 | digit(*b))
 }
 
 fn push_hex(bytes: &[u8], out: &mut Vec<u8>) {

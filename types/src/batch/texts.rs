@@ -69,25 +69,17 @@ fn distinct<'a>(texts: &[&'a [u8]]) -> Option<(Vec<&'a [u8]>, Vec<i64>)> {
 }
 
 fn encode_values(out: &mut Vec<u8>, texts: &[&[u8]]) {
-    let hex = texts.iter().any(|t| !t.is_empty()) && texts.iter().all(|t| is_hex(t));
+    let hex = texts.iter().any(|t| !t.is_empty()) && texts.iter().all(|t| crate::text::is_written_hex(t));
     out.push(if hex { HEX } else { PLAIN });
     let lengths: Vec<i64> = texts.iter().map(|t| t.len() as i64 / if hex { 2 } else { 1 }).collect();
     ints::encode(out, &lengths, 4);
     for t in texts {
         if hex {
-            out.extend(t.as_chunks().0.iter().map(|[high, low]| digit_value(*high) << 4 | digit_value(*low)));
+            out.extend(crate::text::written_bytes(t));
         } else {
             out.extend_from_slice(t);
         }
     }
-}
-
-fn is_hex(text: &[u8]) -> bool {
-    text.len().is_multiple_of(2) && text.iter().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'))
-}
-
-fn digit_value(digit: u8) -> u8 {
-    if digit <= b'9' { digit.wrapping_sub(b'0') } else { digit.wrapping_sub(b'a' - 10) }
 }
 
 /// Reads `n` strings.

@@ -21,6 +21,19 @@ pub fn write_hex(bytes: &[u8], out: &mut Vec<u8>) {
     out.extend(bytes.iter().flat_map(|byte| hex_pair(*byte)));
 }
 
+/// Whether [`write_hex`] may have written a text.
+#[inline]
+pub fn is_written_hex(text: &[u8]) -> bool {
+    text.len().is_multiple_of(2) && text.iter().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'))
+}
+
+/// The bytes that such a text spells. Without a table, so that the compiler makes many at once.
+#[inline]
+pub fn written_bytes(text: &[u8]) -> impl Iterator<Item = u8> + '_ {
+    let value = |digit: u8| if digit <= b'9' { digit.wrapping_sub(b'0') } else { digit.wrapping_sub(b'a' - 10) };
+    text.as_chunks().0.iter().map(move |[high, low]| value(*high) << 4 | value(*low))
+}
+
 /// The value of a digit, 255 of another byte. By a table: in ids no processor guesses whether a letter comes next.
 #[inline]
 pub fn hex_digit(byte: u8) -> u8 {

@@ -28,7 +28,7 @@ pub use best_effort::{BestEffort, parse_best_effort, spells_a_day};
 pub use builder::ColumnBuilder;
 pub use column::to_text;
 pub use day_time::within as within_time;
-pub use hex::{capital_hex_pair, hex_digit, hex_pair, write_hex};
+pub use hex::{capital_hex_pair, hex_digit, hex_pair, is_written_hex, write_hex, written_bytes};
 pub use json::{
     JsonEscapes, read_json, read_json_text, read_json_text_as, skip_brackets, skip_json, write_json_content,
     write_json_string,
