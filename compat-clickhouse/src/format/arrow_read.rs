@@ -248,19 +248,3 @@ fn of_block(
     }
     decoder.decode(message, (&file.slice_with_length(offset + head, length), 0), room)
 }
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn sizes_are_checked_by_the_versions_that_unpack() {
-        let decoders = |package: &str| -> Vec<&'static str> {
-            let name = format!("name = \"{package}\"\n");
-            let entry = include_str!("../../../Cargo.lock").split("[[package]]").find(|entry| entry.contains(&name));
-            entry.unwrap().lines().filter(|line| line.contains("\"lz4_flex") || line.contains("\"brotli")).collect()
-        };
-        let (ours, theirs) =
-            (decoders("olly-compat-clickhouse"), [decoders("arrow-ipc"), decoders("parquet")].concat());
-        assert_eq!(theirs.len(), 3);
-        assert!(theirs.iter().all(|decoder| ours.contains(decoder)), "{theirs:?} are not among {ours:?}");
-    }
-}

@@ -6,6 +6,7 @@ pub mod layout;
 pub mod ratchet;
 pub mod text;
 pub mod unsafety;
+pub mod versions;
 
 use crate::repo::{Repo, Violation};
 
@@ -21,4 +22,5 @@ pub const ALL: &[fn(&Repo) -> Vec<Violation>] = &[
     unsafety::check,
     fences::check,
     ratchet::check,
+    versions::decoders,
 ];
