@@ -14,6 +14,7 @@ pub mod native;
 #[cfg(test)]
 mod page;
 pub mod service;
+pub mod stalls;
 pub mod system;
 
 /// Feeds bytes to a format's reader, for fuzzing: any input ends in blocks or an error. The columns cover the kinds of types.

@@ -4,6 +4,7 @@ use crate::auth::Auth;
 use crate::connections::Connections;
 use crate::format::FormatOptions;
 use crate::http::session::Sessions;
+use crate::stalls::Stalls;
 use async_trait::async_trait;
 use olly_query::engine::{Engine, Execution, Facts, QueryText, Session};
 use olly_types::budget::Budget;
@@ -85,6 +86,7 @@ pub struct Service {
     pub(crate) connections: Arc<Connections>,
     /// What requests hold before they are queries: forms, external tables.
     pub(crate) budget: Arc<Budget>,
+    pub stalls: Arc<Stalls>,
     pub(crate) options: ListenerOptions,
 }
 
@@ -96,16 +98,18 @@ pub(crate) fn version_of(text: &str) -> (u64, u64, u64) {
 }
 
 impl Service {
+    /// `node`: the budget of the whole process.
     pub fn new(
         backend: Arc<dyn Backend>,
         auth: Auth,
         connections: Arc<Connections>,
-        budget: Arc<Budget>,
+        node: &Arc<Budget>,
         options: ListenerOptions,
     ) -> Arc<Service> {
         let display_name = backend.facts().host_name.to_string();
         let sessions = Sessions::default();
-        Arc::new(Service { backend, auth, display_name, sessions, connections, budget, options })
+        let (budget, stalls) = (node.child("client requests", node.limit() / 4), Stalls::new(node));
+        Arc::new(Service { backend, auth, display_name, sessions, connections, budget, stalls, options })
     }
 
     /// [`Auth::check`], of which failures are counted.

@@ -14,6 +14,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use olly_compat_clickhouse::auth::Auth;
 use olly_compat_clickhouse::connections::Connections;
+use olly_compat_clickhouse::stalls::Stalls;
 use olly_ingest::{Authenticator, IngestMetrics};
 use olly_query::engine::{ProcessList, ShownParts};
 use olly_raft::{FlushMemory, Identity, Node, OpenFiles};
@@ -39,6 +40,7 @@ pub struct Parts {
     pub node: Arc<Node>,
     pub ingest: Arc<IngestMetrics>,
     pub connections: Arc<Connections>,
+    pub stalls: Arc<Stalls>,
     pub processes: Arc<ProcessList>,
     pub shown_parts: Arc<ShownParts>,
     pub part_log: Arc<PartLog>,

@@ -60,6 +60,8 @@ pub fn text(budget: &Budget, watch: &Watch, parts: Option<&Parts>) -> String {
         let _ = writeln!(out, "ollystack_listener_connections{{listener=\"{listener}\"}} {open}");
     }
     put(&mut out, "connections_refused_total", "counter", "Connections beyond the limit.", parts.connections.refused());
+    let help = "Clients that were cut off because their unread answers held memory that was short.";
+    put(&mut out, "stalled_clients_cut_total", "counter", help, parts.stalls.cut());
     parts.ingest.prometheus(&mut out);
     fills(&mut out, budget, parts, &node);
     out
@@ -160,6 +162,7 @@ fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
     for (name, fill) in [
         ("memory_budget", share(budget.used(), budget.limit())),
         ("flush_percent", share(parts.flushes.fill().0, parts.flushes.fill().1)),
+        ("stalled_percent", share(parts.stalls.fill().0, parts.stalls.fill().1)),
         ("memtable_percent", share(sum(|g| g.memtable_bytes), memtables)),
         ("memtable_bytes", share(most(|g| g.memtable_most_bytes), parts.memtable_bytes)),
         // The flush begins when that age has passed.

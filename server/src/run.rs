@@ -238,7 +238,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         Arc::new(engine.clone()),
         config.auth.clone(),
         Arc::clone(&connections),
-        budget.child("client requests", config.memory / 4),
+        &budget,
         ListenerOptions {
             http_port: http_door.as_ref().and_then(Door::port),
             native_port: native_door.as_ref().and_then(Door::port),
@@ -260,7 +260,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         tasks.spawn(olly_compat_clickhouse::native::serve(listener, Arc::clone(&service), stop.clone()));
     }
     if let Some(listener) = open(http_door, &mut addresses, print)? {
-        tasks.spawn(olly_compat_clickhouse::http::serve(listener, service, stop.clone()));
+        tasks.spawn(olly_compat_clickhouse::http::serve(listener, Arc::clone(&service), stop.clone()));
     }
     if let Some(listener) = open(grpc_door, &mut addresses, print)? {
         let (reporter, health) = tonic_health::server::health_reporter();
@@ -298,6 +298,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     console_state.ready(Parts {
         node: Arc::clone(&node),
         ingest: otlp.metrics(),
+        stalls: Arc::clone(&service.stalls),
         otlp_budget,
         memtable_bytes,
         flushes,

@@ -38,6 +38,8 @@ limits! {
     FLUSH_PERCENT = 12, "percent";
     /// Share of the budget that one merge may take, in percent.
     MERGE_PERCENT = 20, "percent";
+    /// Share of the budget that answers may hold while their clients take nothing and memory is short, in percent.
+    STALLED_PERCENT = 12, "percent";
     /// WAL bytes kept before tables that hold it back are flushed.
     WAL_RETAINED_BYTES = 1024 * MIB, "bytes";
     /// A table that holds back more of the log than this is flushed.

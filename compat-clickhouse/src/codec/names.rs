@@ -92,7 +92,7 @@ mod tests {
         let ty = |t: &str| Type::parse(t).unwrap();
         let columns = ["Bool", "Array(Bool)", "DateTime64(3)", "Nullable(Date32)", "Map(String, UInt8)", "IntervalDay"];
         let header: Vec<_> = columns.iter().map(|t| (t.to_string(), ty(t))).collect();
-        let block = crate::format::empty_block(&header);
+        let block = Block::empty(&header);
         let names: Vec<String> = for_18(&block).unwrap().columns.iter().map(|(_, t, _)| t.to_string()).collect();
         assert_eq!(names, ["UInt8", "Array(UInt8)", "String", "Nullable(String)", "String", "IntervalDay"]);
         assert_eq!(

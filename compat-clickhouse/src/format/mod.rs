@@ -73,7 +73,7 @@ pub use options::FormatOptions;
 pub use panics::quiet_decoder_panics;
 pub use read::{BlockReader, reader, reader_for};
 pub use table::{columns_of, given, table};
-pub use write::{Row, Rows, Summary, Writer, empty as empty_block, writer};
+pub use write::{Row, Rows, Summary, Writer, writer};
 
 use infer::structure;
 use olly_types::{Code, Error, Result};

@@ -1,6 +1,6 @@
 //! Data as one table: external tables, and the table function `format`.
 
-use super::{FormatOptions, empty_block, input, reader, structure};
+use super::{FormatOptions, input, reader, structure};
 use crate::block::{Block, Given};
 use crate::input::Input;
 use olly_query::expr::copies;
@@ -19,7 +19,7 @@ pub async fn table(
     options: &FormatOptions,
 ) -> Result<Block> {
     let options = FormatOptions { defaults_for_omitted_fields: false, ..options.clone() };
-    Ok(given(name, columns, source, &options).await?.map_or_else(|| empty_block(columns), |given| given.block))
+    Ok(given(name, columns, source, &options).await?.map_or_else(|| Block::empty(columns), |given| given.block))
 }
 
 /// All rows of some data, and where they leave values out; None where there are none. What is gathered beyond the one block that any

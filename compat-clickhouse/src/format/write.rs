@@ -168,9 +168,3 @@ impl Writer for Native {
         self.framing.write(block, out)
     }
 }
-
-/// A block of columns without rows.
-pub fn empty(header: &[(String, Type)]) -> Block {
-    let column = |(n, t): &(String, Type)| (n.clone(), t.clone(), olly_types::batch::empty_carrier(t));
-    Block { columns: header.iter().map(column).collect(), rows: 0 }
-}

@@ -135,12 +135,7 @@ impl Answer {
         let bare = matches!(status::status(e), StatusCode::FORBIDDEN | StatusCode::UNAUTHORIZED);
         let frames = self.frames && !bare;
         let encoding = self.encoding.filter(|_| !bare);
-        // No memory is reserved for it, and a higher level takes much.
-        let body = Encoder::new(frames, encoding, 1).and_then(|mut c| {
-            let mut out = c.push(&text)?;
-            out.extend(c.finish()?);
-            Ok(out)
-        });
+        let body = Encoder::short(frames, encoding, &text);
         let mut r = plain(status::status(e), body.unwrap_or(text));
         put(r.headers_mut(), "content-type", content_type);
         self.headers(r.headers_mut());

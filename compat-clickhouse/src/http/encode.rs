@@ -2,8 +2,10 @@
 
 use crate::compress::{Method, compress};
 use olly_query::expr::turn::apart;
+use olly_types::budget::{Budget, Reservation};
 use olly_types::{Code, Error, Result};
 use std::io::{self, Write};
+use std::sync::Arc;
 
 /// Content encodings of requests and responses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -131,7 +133,7 @@ fn coder(encoding: Encoding, level: u32) -> io::Result<Box<dyn Coder>> {
 
 /// The memory that an encoder takes for its window and its tables; none where that is a few MiB at most. By zstd's `clevels.h`, the
 /// presets in xz(1), and brotli's hashers.
-pub(super) fn working_bytes(encoding: Encoding, level: u32) -> u64 {
+fn working_bytes(encoding: Encoding, level: u32) -> u64 {
     let mib = match (encoding, level) {
         (Encoding::Zstd, 4..=8) | (Encoding::Bzip2, 5..) | (Encoding::Xz, ..=1) => 10,
         (Encoding::Xz, 2) => 17,
@@ -159,7 +161,8 @@ fn brief(encoding: Encoding, level: u32) -> usize {
 /// Encodes what a writer gives.
 pub struct Encoder {
     frames: bool,
-    coder: Option<Box<dyn Coder>>,
+    /// With the memory that it works in. None also once it has finished.
+    coder: Option<(Box<dyn Coder>, Reservation)>,
     /// See [`brief`].
     brief: usize,
 }
@@ -169,9 +172,22 @@ fn failed(e: impl std::fmt::Display) -> Error {
 }
 
 impl Encoder {
-    pub fn new(frames: bool, encoding: Option<Encoding>, level: u32) -> Result<Encoder> {
-        let coder = encoding.map(|e| coder(e, level)).transpose().map_err(failed)?;
-        Ok(Encoder { frames, coder, brief: encoding.map_or(usize::MAX, |e| brief(e, level)) })
+    /// # Errors
+    /// 241 where `memory` has no room for it: at its highest levels an encoder takes hundreds of MiB, however short its input.
+    pub fn new(frames: bool, encoding: Option<Encoding>, level: u32, memory: &Arc<Budget>) -> Result<Encoder> {
+        let Some(encoding) = encoding else { return Ok(Encoder { frames, coder: None, brief: usize::MAX }) };
+        let held = memory
+            .reserve(working_bytes(encoding, level))
+            .map_err(Error::from)
+            .map_err(|e| Error { message: format!("{}. Encoding {} needs it", e.message, encoding.name()), ..e })?;
+        let coder = coder(encoding, level).map_err(failed)?;
+        Ok(Encoder { frames, coder: Some((coder, held)), brief: brief(encoding, level) })
+    }
+
+    /// A short text as a whole, at the lowest level and whatever memory there is: it may tell that there is none.
+    pub fn short(frames: bool, encoding: Option<Encoding>, text: &[u8]) -> Result<Vec<u8>> {
+        let mut encoder = Encoder::new(frames, encoding, 1, &Budget::root(u64::MAX))?;
+        Ok([encoder.push(text)?, encoder.finish()?].concat())
     }
 
     /// Takes bytes and gives what can be sent now.
@@ -183,7 +199,7 @@ impl Encoder {
         } else {
             bytes
         };
-        let Some(coder) = &mut self.coder else { return Ok(bytes.to_vec()) };
+        let Some((coder, _)) = &mut self.coder else { return Ok(bytes.to_vec()) };
         let mut encode = || coder.write_all(bytes).and_then(|()| coder.flush()).map_err(failed);
         if bytes.len() > self.brief {
             apart(|_| encode())?;
@@ -193,9 +209,9 @@ impl Encoder {
         Ok(std::mem::take(coder.written()))
     }
 
-    /// Ends the encoding.
-    pub fn finish(self) -> Result<Vec<u8>> {
-        self.coder.map_or(Ok(Vec::new()), |coder| coder.close().map_err(failed))
+    /// Ends the encoding, and gives its memory back.
+    pub fn finish(&mut self) -> Result<Vec<u8>> {
+        self.coder.take().map_or(Ok(Vec::new()), |(coder, _held)| coder.close().map_err(failed))
     }
 }
 
@@ -209,7 +225,7 @@ mod tests {
         let encodes = runtime.spawn(async {
             let (ran, runs) = std::sync::mpsc::channel();
             tokio::spawn(async move { ran.send(()) });
-            Encoder::new(false, Some(Encoding::Bzip2), 1).unwrap().push(b"rows").unwrap();
+            Encoder::short(false, Some(Encoding::Bzip2), b"rows").unwrap();
             // This task has not waited for anything, and the runtime has one thread.
             runs.recv_timeout(std::time::Duration::from_secs(60))
         });

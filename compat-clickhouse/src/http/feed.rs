@@ -337,7 +337,13 @@ mod tests {
         ];
         // What answers are encoded by, flushed in the middle.
         for encoding in Encoding::ALL {
-            let mut e = crate::http::encode::Encoder::new(false, Some(encoding), 3).unwrap();
+            let mut e = crate::http::encode::Encoder::new(
+                false,
+                Some(encoding),
+                3,
+                &olly_types::budget::Budget::root(u64::MAX),
+            )
+            .unwrap();
             let mut packed = e.push(&data[..half]).unwrap();
             packed.extend(e.push(&data[half..]).unwrap());
             packed.extend(e.finish().unwrap());

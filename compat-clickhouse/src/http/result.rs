@@ -1,7 +1,7 @@
 //! A result on its way out: progress while it is computed, its bytes piece by piece, errors in the middle.
 
 use super::answer::{Answer, put, summary};
-use super::encode::{Encoder, working_bytes};
+use super::encode::Encoder;
 use super::request::Parameters;
 use super::wire::Wire;
 use super::{Body, full, session, status};
@@ -84,19 +84,9 @@ fn writer_for(rows: &RowStream, name: Option<String>, q: &Running) -> Result<(&'
     Ok((found, format::writer(found.name, &rows.header, &options)?))
 }
 
-/// Of the server's memory: at its highest levels an encoder takes hundreds of MiB, however short the answer.
-fn room_to_encode(rows: &RowStream, answer: &Answer) -> Result<Reservation> {
-    let mut held = rows.hold_beside();
-    if let Some(encoding) = answer.encoding
-        && let bytes @ 1.. = working_bytes(encoding, answer.level)
-    {
-        held.grow(bytes).map_err(Error::from).map_err(|e| {
-            let (name, level) = (encoding.name(), answer.level);
-            let way = format!("Encoding {name} needs it at http_zlib_compression_level {level}: ask for a lower one");
-            Error { message: format!("{}. {way}", e.message.trim_end_matches('.')), ..e }
-        })?;
-    }
-    Ok(held)
+/// The error of an encoder that finds no memory, with the way out.
+fn lower_level(e: Error, level: u32) -> Error {
+    Error { message: format!("{} at http_zlib_compression_level {level}: ask for a lower one", e.message), ..e }
 }
 
 /// The answer with a query's rows. Its status waits for the first block.
@@ -107,9 +97,10 @@ pub(super) async fn rows(
     answer: &Answer,
 ) -> Result<Response<Body>> {
     let (found, writer) = writer_for(&rows, format, &q).inspect_err(|e| rows.fail(e))?;
-    let encoding = room_to_encode(&rows, answer).inspect_err(|e| rows.fail(e))?;
-    let encoder = Encoder::new(answer.frames, answer.encoding, answer.level)?;
-    let (counters, memory) = (Arc::clone(&rows.counters), Arc::clone(rows.memory()));
+    let (counters, memory, beside) = (Arc::clone(&rows.counters), Arc::clone(rows.memory()), rows.memory_beside());
+    let encoder = Encoder::new(answer.frames, answer.encoding, answer.level, &beside);
+    let encoder = encoder.map_err(|e| lower_level(e, answer.level)).inspect_err(|e| rows.fail(e))?;
+    q.wire.holds(&q.service.stalls, [Arc::clone(&memory), Arc::clone(&beside)]);
     let (service, started, progress, wire) = (Arc::clone(&q.service), q.started, q.progress, Arc::clone(&q.wire));
     let told = || summary(&counters, service.backend.nanos_since(started), memory.peak());
     let first = telling(rows.next(), progress, &wire, || Some(told())).await?;
@@ -118,7 +109,6 @@ pub(super) async fn rows(
         rows,
         writer,
         encoder,
-        _encoding: encoding,
         first,
         rest: None,
         text: Vec::new(),
@@ -130,7 +120,7 @@ pub(super) async fn rows(
         ends_with_error: false,
         query: q,
     };
-    let mut early = Piece { bytes: Vec::new(), held: pump.rows.hold_beside() };
+    let mut early = Piece { bytes: Vec::new(), held: beside.empty() };
     let held_back = if pump.query.p.wait_end_of_query { WAIT_BYTES } else { pump.query.p.buffer_size.min(WAIT_BYTES) };
     let first_rows = pump.rows.settings.u64_or("max_block_size", FIRST_BLOCK_ROWS)?;
     let is_first =
@@ -180,8 +170,6 @@ struct Pump {
     rows: RowStream,
     writer: Box<dyn Writer>,
     encoder: Encoder,
-    /// What the encoder works in.
-    _encoding: Reservation,
     first: Option<Block>,
     /// What is left of a block that is too large for one piece.
     rest: Option<Block>,
@@ -225,8 +213,7 @@ impl Pump {
         }
         self.ended = true;
         let mut out = if self.text.is_empty() { Vec::new() } else { self.encoder.push(&self.text)? };
-        let encoder = std::mem::replace(&mut self.encoder, Encoder::new(false, None, 1)?);
-        out.extend(encoder.finish()?);
+        out.extend(self.encoder.finish()?);
         // The session is free as soon as the result is complete.
         self.query.in_use = None;
         self.waiting.resize(0)?;

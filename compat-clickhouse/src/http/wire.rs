@@ -5,6 +5,9 @@
 //! Invariant: bytes of ours go out only before the first byte of an answer's head.
 
 use super::long_url::LongUrls;
+use crate::stalls::Stalls;
+use futures::future::BoxFuture;
+use olly_types::budget::Budget;
 use parking_lot::Mutex;
 use std::io;
 use std::pin::Pin;
@@ -15,7 +18,6 @@ use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::TcpStream;
 use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
-use tokio::time::Sleep;
 
 /// Most bytes of early header lines that wait for a slow client; further lines are left out.
 const MAX_EARLY: usize = 16 << 10;
@@ -30,6 +32,8 @@ pub struct Wire {
     writer: futures::task::AtomicWaker,
     /// The request at hand changes nothing.
     only_reads: AtomicBool,
+    /// See [`Wire::holds`].
+    held: Mutex<Option<(Arc<Stalls>, [Arc<Budget>; 2])>>,
     out: Mutex<Out>,
 }
 
@@ -58,7 +62,7 @@ pub struct Socket {
     urls: Option<Arc<LongUrls>>,
     /// How long the client may take nothing, and what runs meanwhile.
     patience: Duration,
-    stuck: Option<Pin<Box<Sleep>>>,
+    stuck: Option<BoxFuture<'static, io::Error>>,
 }
 
 impl Socket {
@@ -68,9 +72,20 @@ impl Socket {
             self.stuck = None;
             return polled;
         }
-        let patience = self.patience;
-        let stuck = self.stuck.get_or_insert_with(|| Box::pin(tokio::time::sleep(patience)));
-        stuck.as_mut().poll(cx).map(|()| Err(io::ErrorKind::TimedOut.into()))
+        let stuck = self.stuck.get_or_insert_with(|| {
+            let held = self.wire.held.lock().clone();
+            let outstayed = async move {
+                match held {
+                    Some((stalls, budgets)) => stalls.outstayed(&budgets).await,
+                    None => std::future::pending().await,
+                }
+            };
+            let patient = tokio::time::timeout(self.patience, outstayed);
+            Box::pin(async { patient.await.unwrap_or_else(|_| io::ErrorKind::TimedOut.into()) })
+        });
+        let Poll::Ready(e) = stuck.as_mut().poll(cx) else { return Poll::Pending };
+        self.stuck = None;
+        Poll::Ready(Err(e))
     }
 }
 
@@ -84,6 +99,7 @@ pub fn split(socket: TcpStream, patience: Duration, urls: Option<Arc<LongUrls>>)
         cut: AtomicBool::new(false),
         writer: Default::default(),
         only_reads: AtomicBool::new(false),
+        held: Mutex::default(),
         out,
     };
     let wire = Arc::new(wire);
@@ -115,6 +131,11 @@ impl Wire {
     /// An answer is about to be given to hyper.
     pub fn answers(&self) {
         self.out.lock().next = Next::Head;
+    }
+
+    /// Names the budgets of the answer at hand, for the time in which its client takes nothing. Its last bytes outlive its query.
+    pub fn holds(&self, stalls: &Arc<Stalls>, budgets: [Arc<Budget>; 2]) {
+        *self.held.lock() = Some((Arc::clone(stalls), budgets));
     }
 
     /// Says whether the request at hand ends with its client. One that was sent whole and changes something does not.

@@ -11,7 +11,6 @@ use super::query::ClientQuery;
 use super::{REVISION, handshake};
 use crate::block::{Block, Few, parted};
 use crate::compress::Method;
-use crate::format;
 use crate::input::{Held, Input, at_end, read_varint};
 use crate::service::Service;
 use futures::FutureExt;
@@ -71,6 +70,10 @@ async fn heard(input: &mut impl Input, from: Instant) -> Heard {
     }
     input.consume(1);
     Heard::Cancel
+}
+
+fn unwritten(e: std::io::Error) -> Error {
+    Error::new(Code::NetworkError, format!("I/O error while writing to the client: {e}"))
 }
 
 /// The number of the next connection.
@@ -133,7 +136,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         tokio::time::timeout(self.service.options.waits.send, sent)
             .await
             .unwrap_or_else(|_| Err(std::io::ErrorKind::TimedOut.into()))
-            .map_err(|e| Error::new(Code::NetworkError, format!("I/O error while writing to the client: {e}")))?;
+            .map_err(unwritten)?;
         self.out.clear();
         self.out.shrink_to(1 << 20);
         Ok(())
@@ -160,7 +163,12 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             return Ok(());
         }
         let _held = memory.reserve(self.out.len() as u64)?;
-        self.flush_within(cancel.ended()).await?;
+        let stalls = Arc::clone(&self.service.stalls);
+        tokio::select! {
+            biased;
+            sent = self.flush_within(cancel.ended()) => sent?,
+            e = stalls.outstayed(std::slice::from_ref(memory)) => return Err(unwritten(e)),
+        }
         cancel.check()
     }
 
@@ -446,7 +454,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let method = Self::method(compressed);
         let revision = self.revision;
         self.obey(&rows.settings)?;
-        self.block(server::DATA, &format::empty_block(&rows.header), method)?;
+        self.block(server::DATA, &Block::empty(&rows.header), method)?;
         let cancel = rows.cancel.clone();
         let service = Arc::clone(&self.service);
         let elapsed = || service.backend.nanos_since(started);
@@ -489,7 +497,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                                     progress.write(&counters, elapsed(), revision, &mut self.out);
                                     let now = service.backend.now().0;
                                     events.write(&counters, &memory, elapsed(), now, &mut self.out)?;
-                                    self.flush_within(cancel.ended()).await?;
+                                    self.give(&memory, &cancel).await?;
                                 }
                                 event = heard(&mut self.input, heard_from) => match event {
                                     Heard::Cancel => {

@@ -52,7 +52,7 @@ impl RowsEncoder for Rows {
         }
         self.writer.end(&Summary::default(), &mut data)?;
         self.pack(&data, out)?;
-        if let Some(encoder) = self.encoder.take() {
+        if let Some(encoder) = &mut self.encoder {
             out.extend(encoder.finish()?);
         }
         Ok(())
@@ -64,7 +64,7 @@ pub fn encoder(wanted: &FileFormat<'_>, cx: &SystemContext<'_>) -> Result<Box<dy
     let writer = format::writer(wanted.format, wanted.header, &options)?;
     let encoder = match wanted.compression.map_or(Ok(None), Encoding::of)? {
         Some(Encoding::Snappy) if !hadoop_snappy::is_framed(wanted.head) => None,
-        encoding => Some(Encoder::new(false, encoding, LEVEL)?),
+        encoding => Some(Encoder::new(false, encoding, LEVEL, &cx.engine.budget)?),
     };
     Ok(Box::new(Rows { writer, encoder, first: !wanted.behind_others }))
 }

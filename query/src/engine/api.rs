@@ -143,10 +143,10 @@ impl RowStream {
     pub fn hold(&self, bytes: usize) -> Result<Reservation> {
         Ok(self.memory.reserve(bytes as u64)?)
     }
-    /// Nothing yet of the server's memory, for a result that is held back: as in ClickHouse, whether a query fits its own limit does
-    /// not depend on how its client waits.
-    pub fn hold_beside(&self) -> Reservation {
-        self.finish.as_ref().map_or(&self.memory, |finish| &finish.shared.budget).empty()
+    /// A new part of the server's memory, for a result that is encoded or held back: as in ClickHouse, whether a query fits its own
+    /// limit does not depend on how its client takes it.
+    pub fn memory_beside(&self) -> Arc<Budget> {
+        self.finish.as_ref().map_or(&self.memory, |finish| &finish.shared.budget).child("for an answer", u64::MAX)
     }
     /// The next block of at least one row, or None at the end.
     pub async fn next(&mut self) -> Result<Option<Block>> {

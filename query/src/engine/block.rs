@@ -16,6 +16,11 @@ pub struct Block {
 }
 
 impl Block {
+    /// Columns without rows.
+    pub fn empty(header: &[(String, Type)]) -> Block {
+        let column = |(n, t): &(String, Type)| (n.clone(), t.clone(), olly_types::batch::empty_carrier(t));
+        Block { columns: header.iter().map(column).collect(), rows: 0 }
+    }
     /// The same columns without rows.
     pub fn header(&self) -> Vec<(String, Type)> {
         self.columns.iter().map(|(n, t, _)| (n.clone(), t.clone())).collect()

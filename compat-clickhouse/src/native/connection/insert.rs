@@ -46,7 +46,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         self.obey(&sink.settings)?;
         let types = format::NativeTypes::read(&sink.settings)?;
         table_columns::write(&sink, self.revision, self.of_18, &mut self.out)?;
-        self.block(server::DATA, &format::empty_block(&sink.columns), method)?;
+        self.block(server::DATA, &Block::empty(&sink.columns), method)?;
         self.flush().await?;
         let mut sink = Some(sink);
         let after = self.blocks(&mut sink, (events, started), &types, compressed).await;
