@@ -7,7 +7,7 @@ use crate::engine::execute::Outcome;
 use crate::exec::QueryEnv;
 use crate::func::registry;
 use crate::sql::display::{format_expr, write_ident};
-use crate::sql::rewrite::{applied, each_expression, each_part};
+use crate::sql::rewrite::{applied, each_expression, each_part, each_select};
 use crate::sql::{ast, expression_of};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::Engine;
@@ -179,6 +179,24 @@ fn name_legacy_to_time(e: &mut ast::Expr) {
     {
         f.name = "toTimeWithFixedDate".to_string();
     }
+}
+
+fn calls_to_time(e: &ast::Expr) -> bool {
+    let mut found = matches!(&e.kind, ast::ExprKind::Function(f) if f.name == "toTime");
+    crate::sql::walk::for_each_child(e, &mut |part| found = found || calls_to_time(part));
+    found
+}
+
+/// [`name_legacy_to_time`] of a view's query. Its columns, and those of its subqueries, keep their names by aliases.
+pub(super) fn name_legacy_to_time_in_view(query: &mut ast::Query) {
+    each_select(query, &mut |select| {
+        for e in &mut select.projection {
+            if e.alias.is_none() && matches!(e.kind, ast::ExprKind::Function(_)) && calls_to_time(e) {
+                e.alias = Some(Box::new(ast::Ident::new(crate::sql::column_name(e))));
+            }
+        }
+    });
+    each_expression(query, &mut name_legacy_to_time);
 }
 
 pub(super) fn inline_in_query(env: &QueryEnv, query: &mut ast::Query) -> Result<()> {

@@ -343,9 +343,13 @@ pub(super) fn view_of(
     super::function::inline_in_query(env, query)?;
     no_name_as_unit(query)?;
     let mut settings = env.settings.clone();
-    let modes: Vec<_> = query.settings().iter().filter(|change| change.is_set_mode()).cloned().collect();
+    let is_settled = |change: &&ast::SettingChange| change.is_set_mode() || change.name == "use_legacy_to_time";
+    let modes: Vec<_> = query.settings().iter().filter(is_settled).cloned().collect();
     crate::engine::setting_clauses::apply_settings(&mut settings, &modes, &env.parameters)?;
     map_set_operators(query, &|op| crate::bind::with_mode(op, &settings));
+    if settings.bool_or("use_legacy_to_time", false)? {
+        super::function::name_legacy_to_time_in_view(query);
+    }
     let own = ViewDef { query: readable(query)?, edition: Some(ViewDef::EDITION), ..ViewDef::default() };
     if !materialized && !parameters_of(&own.query).is_empty() {
         // Its columns depend on the values.

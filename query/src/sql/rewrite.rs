@@ -135,7 +135,7 @@ pub fn each_cte(query: &mut Query, then: &mut dyn FnMut(&[Ident], &Query)) {
 }
 
 /// Calls `then` for each SELECT of a query, those of its subqueries too.
-pub fn each_select(query: &mut Query, then: &mut dyn FnMut(&Select)) {
+pub fn each_select(query: &mut Query, then: &mut dyn FnMut(&mut Select)) {
     Walk { on_select: Some(then), ..Walk::new(&mut |_| {}) }.query(query);
 }
 
@@ -173,7 +173,7 @@ struct Walk<'a> {
     then: &'a mut dyn FnMut(&mut Expr),
     on_table: Option<&'a mut dyn FnMut(&TableExprKind)>,
     on_cte: Option<&'a mut dyn FnMut(&[Ident], &Query)>,
-    on_select: Option<&'a mut dyn FnMut(&Select)>,
+    on_select: Option<&'a mut dyn FnMut(&mut Select)>,
     operator: &'a dyn Fn(SetOperator) -> SetOperator,
     /// Names that mean queries where we are, and those that mean expressions.
     ctes: Vec<String>,
@@ -231,7 +231,7 @@ impl<'a> Walk<'a> {
 
     fn select(&mut self, s: &mut Select) {
         if let Some(then) = &mut self.on_select {
-            then(&*s);
+            then(&mut *s);
         }
         let (around, mut given) = (self.aliases.len(), Vec::new());
         if self.database.is_some() {
