@@ -440,6 +440,23 @@ def test_nulls_of_files(peer, db, tmp_path, values, structure):
         assert db.query(select, fmt="TSV") == peer.run(select, "TSV")
 
 
+@pytest.mark.parametrize("structure", [
+    "`c.i` Tuple(a Int64, b Int64)",
+    "`c.i` Tuple(a Nullable(Int64), b String), `c.k` Int64",
+    "`c.i` Tuple(a Int64, y Int64), `c.z` Int64",
+    "`c.i` Tuple(Int64, Int64)",
+    "`c.i.a` Int64, `c.k` Int64",
+])
+def test_a_field_fills_no_tuple_of_other_names(peer, db, tmp_path, structure):
+    table = pa.table({"c": [{"i": {"x": 1, "y": 2}, "k": 5}]})
+    parquet.write_table(table, tmp_path / "Parquet")
+    with pa.ipc.new_stream(tmp_path / "ArrowStream", table.schema) as writer:
+        writer.write_table(table)
+    for name in ("Parquet", "ArrowStream"):
+        select = f"SELECT * FROM format({name}, '{structure}', unhex('{(tmp_path / name).read_bytes().hex()}'))"
+        assert db.query(select, fmt="TSV") == peer.run(select, "TSV")
+
+
 def test_intervals_of_arrow(db, peer):
     select = "SELECT toIntervalSecond(3) AS s, [toIntervalNanosecond(-4)] AS ns, toIntervalDay(5) AS d"
     assert pa.ipc.open_stream(db.raw(f"{select} FORMAT ArrowStream")).read_all() == pa.ipc.open_stream(peer.session.query(select, "ArrowStream").bytes()).read_all()

@@ -161,11 +161,15 @@ impl Wanted {
             DataType::List(item) | DataType::LargeList(item) | DataType::FixedSizeList(item, _) => item.data_type(),
             other => other,
         };
-        // So is a field whose own fields have them (`Span.Link.Id`).
-        for inner in if let DataType::Struct(all) = values { &all[..] } else { &[] } {
-            if !fields.iter().any(|(name, _)| self.reading.rules.same(name, inner.name())) {
-                fields.extend(self.of_fields(&fields, inner).map(|ty| (inner.name().clone(), ty)));
+        if let DataType::Struct(all) = values {
+            // So is a field whose own fields have them (`Span.Link.Id`).
+            for inner in all.iter() {
+                if !fields.iter().any(|(name, _)| self.reading.rules.same(name, inner.name())) {
+                    fields.extend(self.of_fields(&fields, inner).map(|ty| (inner.name().clone(), ty)));
+                }
             }
+            // The others are left out, for their DEFAULTs: a tuple of them alone would get the defaults of their types.
+            fields.retain(|(name, _)| all.iter().any(|inner| self.reading.rules.same(name, inner.name())));
         }
         let tuple = (!fields.is_empty())
             .then(|| Type::Tuple(fields.into_iter().map(|(name, ty)| (Some(name.into()), ty)).collect()))?;

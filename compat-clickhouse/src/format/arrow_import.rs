@@ -169,7 +169,7 @@ impl<'a> Import<'a> {
         }
         let is_absent = |name: &str| !fields.iter().any(|field| rules.same(field.name(), name));
         // A cast would take these fields by their places.
-        if self.is_whole && !to.is_empty() && to.iter().all(|(name, _)| name.as_deref().is_some_and(is_absent)) {
+        if !to.is_empty() && to.iter().all(|(name, _)| name.as_deref().is_some_and(is_absent)) {
             let ty = Type::Tuple(to.to_vec().into());
             let default = array_of(&[Value::default_of(&ty)], &ty)?;
             self.unpack(array.len(), value_bytes(&default) as usize)?;
