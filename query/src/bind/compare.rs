@@ -98,7 +98,7 @@ fn since_1970(time: &Expr, context: &EvalContext) -> Result<Expr> {
 /// A literal in the type of what it is compared with. A text is read as a map too (`attributes != '{}'`), which CAST refuses.
 pub(super) fn converted(literal: Expr, to: &Type, context: &EvalContext) -> Result<Expr> {
     let (Some(text), Type::String, Type::Map(..)) = (literal.as_literal(), &literal.ty, to) else {
-        return cast(literal, to, &context.with_strict_addresses());
+        return cast(literal, to, &context.reading_addresses(to));
     };
     let texts = crate::expr::metered::array_of(std::slice::from_ref(text), &Type::String)?;
     let maps = crate::func::cast::convert(&texts, &Type::String, to, context, crate::func::cast::OnError::Fail)?;

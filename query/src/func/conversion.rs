@@ -217,7 +217,7 @@ pub(super) fn to(call: &Call<'_>, on_error: OnError) -> Result<ArrayRef> {
         (_, t) => t.clone(),
     };
     let target = if on_error == OnError::Null { Type::nullable(target) } else { target };
-    convert(&call.array(0)?, from, &target, &call.context.with_strict_addresses(), on_error)
+    convert(&call.array(0)?, from, &target, &call.context.reading_addresses(&target), on_error)
 }
 
 /// ClickHouse takes the zero bytes at the end of a FixedString for a part of the text here.

@@ -126,7 +126,7 @@ pub struct TextOptions {
     /// hold for CAST and so for VALUES, and for no other format.
     pub default_ipv4: bool,
     pub default_ipv6: bool,
-    /// An IPv4 that stands for an IPv6 may have zeros before its later numbers: formats take these, casts do not.
+    /// An IPv4 that stands for an IPv6 may have zeros before its later numbers: formats and `toIPv6` take these, casts do not.
     pub padded_ipv6: bool,
     /// `date_time_overflow_behavior = 'throw'`: a Date or DateTime out of range is an error (321), not the end of it.
     pub times_in_range: bool,
