@@ -303,8 +303,11 @@ fn value_until(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, ends: Ends, out
     // Nothing is 0 in quotes, and where another value or the line's end follows.
     let is_zero = f.text.is_empty() && is_zero_if_empty(ty.base()) && (f.quoted || c.peek().is_some());
     if !f.quoted {
+        // Under this setting ClickHouse trims a field before it looks at it.
+        let is_trimmed_first = o.csv_default_on_bad_values && matches!(ends, Ends::Delimiter);
+        let is_null = f.null || is_trimmed_first && f.text == o.csv_null;
         // Where NULL is the empty text, that is the default first.
-        if f.null && !(f.text.is_empty() && o.csv_empty_as_default) {
+        if is_null && !(f.text.is_empty() && o.csv_empty_as_default) {
             if ty.is_nullable() {
                 out.append_null();
                 return Ok(true);
