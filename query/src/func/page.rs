@@ -53,7 +53,9 @@ pub fn names() -> Vec<Name> {
 pub fn usual_name(written: &str) -> Option<&'static str> {
     static USUAL: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
         let usual = |n: Name| (n.name.to_ascii_lowercase(), if n.alias_to.is_empty() { n.name } else { n.alias_to });
-        names().into_iter().filter(|n| n.case_insensitive).map(usual).collect()
+        // It stands for a function with a combinator, and so is in no registry.
+        let combined = (String::from("array_concat_agg"), "groupArrayArray");
+        names().into_iter().filter(|n| n.case_insensitive).map(usual).chain([combined]).collect()
     });
     USUAL.get(&written.to_ascii_lowercase()).copied()
 }
