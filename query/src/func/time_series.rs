@@ -91,12 +91,12 @@ fn time_type(args: &[Arg], name: &str) -> Result<Type> {
         return Err(illegal(step, name));
     }
     match args.iter().take(3).filter_map(|a| a.ty.scale()).max() {
-        Some(scale @ 0..=9) => Ok(Type::DateTime64(
+        None | Some(0) => Ok(start.clone()),
+        Some(scale @ 1..=9) => Ok(Type::DateTime64(
             scale,
             if let Type::DateTime(zone) | Type::DateTime64(_, zone) = start { zone.clone() } else { None },
         )),
         Some(_) => Err(illegal(step, name)),
-        None => Ok(start.clone()),
     }
 }
 
