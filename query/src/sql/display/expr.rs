@@ -69,12 +69,13 @@ impl Writer {
             ExprKind::Literal(l) => write_literal(&mut self.out, l),
             ExprKind::Identifier(parts) => self.compound(parts),
             ExprKind::Asterisk(a) => {
+                let is_later = self.is_behind_comma();
                 for q in &a.qualifier {
                     self.ident(q);
                     self.push(".");
                 }
                 self.push("*");
-                self.transformers(&a.transformers);
+                self.transformers(&a.transformers, is_later);
             }
             ExprKind::Columns(c) => self.columns(c),
             ExprKind::Function(f) => {
@@ -156,7 +157,13 @@ impl Writer {
         self.expr(&l.body, true);
     }
 
+    /// Whether what is written next begins an item of a list, and not the first.
+    fn is_behind_comma(&self) -> bool {
+        self.out.trim_end().ends_with(',')
+    }
+
     fn columns(&mut self, c: &ColumnsMatcher) {
+        let is_later = self.is_behind_comma();
         for q in &c.qualifier {
             self.ident(q);
             self.push(".");
@@ -167,10 +174,11 @@ impl Writer {
             ColumnsPattern::List(list) => self.list(list, |w, e| w.bare(e)),
         }
         self.push(")");
-        self.transformers(&c.transformers);
+        self.transformers(&c.transformers, is_later);
     }
 
-    fn transformers(&mut self, list: &[Transformer]) {
+    /// `is_later`: of an item of a list behind the first, where ClickHouse gives lambdas parentheses.
+    fn transformers(&mut self, list: &[Transformer], is_later: bool) {
         for t in list {
             match t {
                 Transformer::Except { strict, columns } => {
@@ -204,6 +212,11 @@ impl Writer {
                         w.arguments(p);
                         w.push(")");
                     }
+                }),
+                Transformer::ApplyLambda(l, prefix) if is_later && l.as_call.is_none() => self.applied(prefix, |w| {
+                    w.push("(");
+                    w.lambda(l);
+                    w.push(")");
                 }),
                 Transformer::ApplyLambda(l, prefix) => self.applied(prefix, |w| w.lambda(l)),
             }
