@@ -207,8 +207,8 @@ fn formatting_is_chdbs() {
             }
         }
     }
-    // Ours differ on purpose: no parentheses around the sides of EXCEPT, no stray blanks in UPDATE and CREATE VIEW.
-    const OURS: &[&str] = &["(SELECT 1 ORDER BY", "CREATE VIEW v (a, b)", "ALTER TABLE t DELETE", "SELECT 1 EXCEPT"];
+    // Ours differ on purpose: no parentheses around the sides of EXCEPT, no stray blanks in CREATE VIEW.
+    const OURS: &[&str] = &["(SELECT 1 ORDER BY", "CREATE VIEW v (a, b)", "SELECT 1 EXCEPT"];
     wrong.retain(|w| !OURS.iter().any(|o| w.starts_with(o)));
     assert!(wrong.is_empty(), "{} of {n} differ:\n{}", wrong.len(), wrong.join("\n=====\n"));
 }

@@ -41,6 +41,7 @@ impl Writer {
         self.table_name(&a.name);
         self.on_cluster(&a.on_cluster);
         self.indent += 1;
+        self.in_alter = true;
         for (i, c) in a.commands.iter().enumerate() {
             if i > 0 {
                 self.push(",");
@@ -50,7 +51,15 @@ impl Writer {
             self.alter_command(c);
             self.push(")");
         }
+        self.in_alter = false;
         self.indent -= 1;
+    }
+
+    /// The lists of commands begin with one more blank in a statement of one line.
+    fn before_list(&mut self) {
+        if self.in_alter && !self.multiline {
+            self.push(" ");
+        }
     }
 
     pub(super) fn if_exists(&mut self, b: bool) {
@@ -118,10 +127,13 @@ impl Writer {
         }
         if s.columns.is_empty() {
             self.push(" ALL");
+        } else {
+            self.before_list();
         }
         self.list(&s.columns, |w, c| w.ident(c));
         if !s.kinds.is_empty() {
             self.push(" TYPE ");
+            self.before_list();
             self.list(&s.kinds, |w, kind| w.ident(kind));
         }
         self.in_partition(&s.partition);
@@ -153,6 +165,7 @@ impl Writer {
             AddEnumValues { if_exists, column, members } => {
                 self.modify_column(*if_exists, column);
                 self.push(" ADD ENUM VALUES ( ");
+                self.before_list();
                 self.arguments(members);
                 self.push(" ) ");
             }
@@ -164,6 +177,7 @@ impl Writer {
             ModifyColumnResetSetting { if_exists, column, names } => {
                 self.modify_column(*if_exists, column);
                 self.push(" RESET SETTING ");
+                self.before_list();
                 self.list(names, |w, n| w.ident(n));
             }
             RenameColumn { if_exists, from, to } => {
@@ -205,6 +219,7 @@ impl Writer {
             }
             ResetSetting { names } => {
                 self.push("RESET SETTING ");
+                self.before_list();
                 self.list(names, |w, n| w.ident(n));
             }
             ModifyQuery { query } => {
@@ -266,6 +281,7 @@ impl Writer {
             }
             Update { assignments, partition, filter } => {
                 self.push("UPDATE ");
+                self.before_list();
                 self.assignments(assignments);
                 self.in_partition(partition);
                 self.push(" WHERE ");

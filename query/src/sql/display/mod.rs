@@ -126,6 +126,8 @@ struct Writer {
     begins_with: bool,
     /// What is written stands, at any depth, among several arguments: there IN has parentheses.
     among_arguments: bool,
+    /// What is written is a whole ALTER TABLE, not a command by itself.
+    in_alter: bool,
 }
 
 impl Writer {
@@ -139,6 +141,7 @@ impl Writer {
             operand: false,
             begins_with: false,
             among_arguments: false,
+            in_alter: false,
         }
     }
 
