@@ -239,7 +239,9 @@ fn described(env: &Arc<QueryEnv>, c: &ast::CreateTable, database: &str) -> Resul
             if other.engine.is_function() && c.storage.engine.is_none() {
                 let (name, uuid) = (c.name.name.value.as_str().into(), new_uuid(env, c.uuid.as_deref())?);
                 let comment = if c.comment.is_some() { text_of(&c.comment) } else { other.comment.clone() };
-                return Ok((TableSchema { name, uuid, comment, database: database.into(), ..(*other).clone() }, None));
+                let mut copy = TableSchema { name, uuid, comment, database: database.into(), ..(*other).clone() };
+                copy.view.iter_mut().for_each(|view| view.idle_elements.clear());
+                return Ok((copy, None));
             }
             let copying = Arc::new(env.for_copied_columns()?);
             let (mut schema, fill) = described(&copying, &copied(env, c, &other)?, database)?;

@@ -259,7 +259,12 @@ pub(super) fn random_table(
     let args = std::iter::once(ast::Expr::bare(ast::ExprKind::Literal(structure))).chain(own.iter().cloned()).collect();
     let f = ast::FunctionCall::new("generateRandom", args);
     let arguments = own.iter().map(crate::sql::display::format_expr).collect::<Vec<_>>().join(", ");
-    let table = of_function(env, c, &f, database)?;
+    let mut table = of_function(env, c, &f, database)?;
+    // It takes no rows, so its constraints are for SHOW CREATE alone.
+    if let (Some(view), Some(listed)) = (&mut table.view, &c.elements) {
+        let shown = ast::TableElements { constraints: listed.constraints.clone(), ..ast::TableElements::default() };
+        view.idle_elements = super::text::idle_elements(&[], &shown)?;
+    }
     Ok(TableSchema { engine_arguments: Some(arguments), columns, ..table })
 }
 

@@ -72,7 +72,7 @@ fn create_table_line(t: &TableSchema, inner: Option<&TableSchema>) -> String {
         name(&mut out, target);
     }
     let mut listed = elements(&t.columns, inner.unwrap_or(t));
-    listed.extend(view.map(|v| v.idle_elements.clone()).filter(|idle| !idle.is_empty()));
+    listed.extend(t.view.as_deref().map(|v| v.idle_elements.clone()).filter(|idle| !idle.is_empty()));
     if !listed.is_empty() {
         out.push_str(&format!(" ({})", listed.join(", ")));
     }
