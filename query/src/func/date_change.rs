@@ -296,7 +296,9 @@ fn moved(call: &Call<'_>, f: impl Fn(Zone, i64) -> i64) -> Result<ArrayRef> {
         let seconds = f(zone, ticks.div_euclid(per_second) as i64);
         // A DateTime stays within its own range.
         let seconds = if whole { seconds.clamp(0, i64::from(u32::MAX)) } else { seconds };
-        i128::from(seconds) * per_second + ticks.rem_euclid(per_second)
+        // So does a DateTime64, whose nanoseconds end in 2262.
+        let moved = i128::from(seconds) * per_second + ticks.rem_euclid(per_second);
+        moved.clamp(i128::from(i64::MIN), i128::from(i64::MAX))
     };
     Ok(temporal((0..call.rows).map(row).collect(), call.result))
 }
