@@ -147,10 +147,13 @@ fn turn(a: Point, b: Point, c: Point) -> f64 {
 
 fn hulls(call: &Call<'_>) -> Result<ArrayRef> {
     let shapes = Shapes::of(call, 0)?;
+    // The later rings of a polygon are its holes, and do not count wherever they lie.
+    let counted = if matches!(kind(&call.types[0]), Some(Geo::MultiLineString)) { usize::MAX } else { 1 };
     let mut out = Vec::with_capacity(call.rows);
     for row in 0..call.rows {
         meter::tick()?;
-        let mut points: Vec<Point> = shapes.polygons(row).into_iter().flatten().flatten().copied().collect();
+        let rings = shapes.polygons(row).into_iter().flat_map(|rings| rings.into_iter().take(counted));
+        let mut points: Vec<Point> = rings.flatten().copied().collect();
         points.sort_by(|a, b| a[0].total_cmp(&b[0]).then(a[1].total_cmp(&b[1])));
         points.dedup();
         // From left to right above, and back below: with the clock.
