@@ -213,11 +213,12 @@ impl Writer {
                         w.push(")");
                     }
                 }),
-                Transformer::ApplyLambda(l, prefix) if is_later && l.as_call.is_none() => self.applied(prefix, |w| {
-                    w.push("(");
-                    w.lambda(l);
-                    w.push(")");
-                }),
+                Transformer::ApplyLambda(l, prefix) if (is_later || l.params.is_empty()) && l.as_call.is_none() => self
+                    .applied(prefix, |w| {
+                        w.push("(");
+                        w.lambda(l);
+                        w.push(")");
+                    }),
                 Transformer::ApplyLambda(l, prefix) => self.applied(prefix, |w| w.lambda(l)),
             }
         }

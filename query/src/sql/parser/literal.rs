@@ -311,7 +311,11 @@ impl Parser<'_> {
                         let s = self.string()?;
                         super::super::display::write_string(out, &s);
                     } else {
-                        super::super::display::write_ident(out, &self.dotted_ident()?.value);
+                        let path = self.dotted_ident()?.value;
+                        match path.split('.').all(super::super::display::is_plain_ident) {
+                            true => out.push_str(&path),
+                            false => super::super::display::write_ident(out, &path),
+                        }
                     }
                     return Ok(());
                 }
