@@ -314,7 +314,7 @@ def test_a_view_that_fails_for_some_rows_costs_no_others(own, service, view):
     assert server.query("SELECT sum(n) FROM v") == "10\n"
 
 
-@pytest.mark.parametrize("bad, most", [(3, 3), (12, 500)])
+@pytest.mark.parametrize("bad, most", [(3, 3), (20, 500)])
 def test_of_many_such_rows_the_neighbours_go_too_and_are_counted(own, service, bad, most):
     server = own().start()
     server.query("CREATE MATERIALIZED VIEW v ENGINE = Memory AS SELECT toUInt16(Body) AS n FROM otel_logs")
@@ -330,3 +330,12 @@ def test_so_are_the_times_of_traces_where_a_view_fails(own):
     server.query("CREATE MATERIALIZED VIEW v ENGINE = Memory AS SELECT toUInt16(SpanName) AS n FROM otel_traces")
     assert send_spans(server, *[(trace, "never" if trace % 2 else "1", now, now) for trace in range(1, 9)]) == 4
     assert server.query("SELECT short FROM otel_traces_trace_id_ts ORDER BY ALL").split() == ["02", "04", "06", "08"]
+
+
+@pytest.mark.parametrize("rest", ["LEFT JOIN few ON length(Body) = k SETTINGS max_rows_to_read = 1500", "LIMIT 2"])
+def test_each_try_of_a_view_has_its_own_limits(own, service, rest):
+    server = own().start()
+    server.query("CREATE TABLE few ENGINE = MergeTree ORDER BY k AS SELECT number AS k FROM numbers(1000)")
+    server.query(f"CREATE MATERIALIZED VIEW v ENGINE = Memory AS SELECT toUInt16(Body) AS n FROM otel_logs {rest}")
+    rejected = send_bodies(server, service, *WORDS).rejected_log_records
+    assert 0 < rejected <= 3 and count(server, service) == len(WORDS) - rejected

@@ -73,12 +73,12 @@ impl QueryCounters {
     }
 
     /// What has been read so far, for [`Self::reset_reads`].
-    pub(super) fn reads(&self) -> [u64; 4] {
+    pub(crate) fn reads(&self) -> [u64; 4] {
         self.of_reads().map(|count| count.load(Ordering::Relaxed))
     }
 
     /// For work that begins anew: what it has read since is read once more.
-    pub(super) fn reset_reads(&self, to: [u64; 4]) {
+    pub(crate) fn reset_reads(&self, to: [u64; 4]) {
         self.of_reads().into_iter().zip(to).for_each(|(count, before)| count.store(before, Ordering::Relaxed));
     }
 

@@ -14,21 +14,20 @@ pub(super) struct Sifted {
     pub error: Error,
 }
 
-/// None where `compute` takes all `rows` at once. It is called `tries` times at most, at least once; long stretches come first, so that
-/// few good rows are left among those that there was no try for.
+/// None where `compute` takes all `rows` at once. Behind that it is called as long as the search `goes_on`; long stretches come first,
+/// so that few good rows are left among those that there was no try for.
 ///
 /// # Errors
 /// Those of `compute` that [are no fault of rows](Error::is_cut_short).
 pub(super) fn sifted(
     rows: usize,
-    tries: usize,
+    mut goes_on: impl FnMut() -> bool,
     mut compute: impl FnMut(&Range<usize>) -> Result<()>,
 ) -> Result<Option<Sifted>> {
     let (mut good, mut first) = (BooleanBufferBuilder::new(rows), None::<(usize, Error)>);
     good.append_n(rows, false);
     let mut open = VecDeque::from_iter(Some(0..rows));
-    for _ in 0..tries.max(1) {
-        let Some(some) = open.pop_front() else { break };
+    while let Some(some) = open.pop_front().filter(|_| first.is_none() || goes_on()) {
         match compute(&some) {
             Ok(()) => some.for_each(|row| good.set_bit(row, true)),
             Err(e) if e.is_cut_short() => return Err(e),
@@ -58,7 +57,8 @@ mod tests {
             Some(row) => Err(Error::new(Code::BadArguments, row.to_string())),
             None => Ok(()),
         };
-        let Sifted { good, error } = sifted(rows, tries, compute).unwrap()?;
+        let mut later = 1..tries;
+        let Sifted { good, error } = sifted(rows, || later.next().is_some(), compute).unwrap()?;
         Some(((0..rows).filter(|row| !good.value(*row)).collect(), error.message))
     }
 

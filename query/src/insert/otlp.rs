@@ -22,9 +22,11 @@ use olly_types::command::Section;
 use olly_types::port::{CatalogView, Cause, Completed, Derive, InsertPipeline, Violation, WriteBlock};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, TableId, limits};
+use std::cell::Cell;
 use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 use std::sync::Arc;
+use std::sync::atomic::Ordering::Relaxed;
 use tokio::sync::Semaphore;
 
 /// A request keeps its thread while the queries of its views need others: with all threads, requests would wait for ever.
@@ -61,8 +63,11 @@ impl InsertPipeline for Engine {
     }
 }
 
-/// How often the views of a block are computed in search of the rows that make them fail. That finds five of thousands, and any among 64.
-const TRIES_OF_VIEWS: usize = 128;
+/// How often the views of a request are computed in search of the rows that make them fail: a sender does not wait for long. That
+/// finds ten among thousands, and any among a hundred.
+const TRIES_OF_VIEWS: u64 = 256;
+/// A try counts once more for so many rows that it reads, as of a table that a view joins.
+const ROWS_OF_A_TRY: u64 = 16_384;
 
 /// The blocks with the rows of their views, and without those for which a view fails.
 ///
@@ -71,33 +76,42 @@ const TRIES_OF_VIEWS: usize = 128;
 fn followed(env: &Arc<QueryEnv>, done: Completed, derive: Derive) -> Result<Completed> {
     let Completed { blocks: given, mut violations } = done;
     let (catalog, mut blocks, mut refusal) = (&*env.shared.catalog, Vec::with_capacity(given.len()), None);
-    let with_views = |mut block: WriteBlock| {
-        let answered = settle_trace_times(catalog, &mut block);
-        with_rows_of_views(env, block, &Followers::but_for(answered))
-    };
-    for block in given {
-        let Some(first) = block.sections.first() else { continue };
-        let (rows, mut whole) = (first.batch.rows, None);
-        let of_some = |some: &Range<usize>| {
-            env.cancel.check()?;
-            if some.len() < rows {
-                let picked = BooleanBuffer::collect_bool(rows, |row| some.contains(&row));
-                return with_views(only(env, &block, picked, derive)?).map(drop);
+    let tries = Cell::new(0);
+    for mut block in given {
+        while let Some(first) = block.sections.first() {
+            let (rows, mut whole, reads) = (first.batch.rows, None, env.counters.reads());
+            let of_some = |some: &Range<usize>| {
+                env.cancel.check()?;
+                // The limits of a view are those of each try.
+                env.counters.reset_reads(reads);
+                let is_whole = some.len() == rows;
+                let picked = || BooleanBuffer::collect_bool(rows, |row| some.contains(&row));
+                let mut tried = if is_whole { block.clone() } else { only(env, &block, picked(), derive)? };
+                let (answered, before) =
+                    (settle_trace_times(catalog, &mut tried), env.counters.read_rows.load(Relaxed));
+                let made = with_rows_of_views(env, tried, &Followers::but_for(answered));
+                if is_whole {
+                    return made.map(|made| whole = Some(made));
+                }
+                tries.update(|n| n + 1 + env.counters.read_rows.load(Relaxed).saturating_sub(before) / ROWS_OF_A_TRY);
+                made.map(drop)
+            };
+            let Some(Sifted { good, error }) = sifted(rows, || tries.get() < TRIES_OF_VIEWS, of_some)? else {
+                blocks.extend(whole);
+                break;
+            };
+            env.counters.reset_reads(reads);
+            // Rows that fail only together, as those of too many partitions, go together.
+            let left = Some(good.count_set_bits()).filter(|left| *left < rows).unwrap_or(0);
+            let table = catalog.table_by_id(first.table).map_or_else(Arc::default, |table| Arc::clone(&table.name));
+            violations.push(Violation { table, cause: Cause::View(error.message.clone()), rows: (rows - left) as u64 });
+            refusal.get_or_insert(error);
+            if left == 0 {
+                break;
             }
-            whole = Some(with_views(block.clone())?);
-            Ok(())
-        };
-        let Some(Sifted { good, error }) = sifted(rows, TRIES_OF_VIEWS, of_some)? else {
-            blocks.extend(whole);
-            continue;
-        };
-        let lost = rows - good.count_set_bits();
-        if lost < rows {
-            blocks.push(with_views(only(env, &block, good, derive)?)?);
+            // These may fail again: a view may pick others of them, by chance or by a LIMIT.
+            block = only(env, &block, good, derive)?;
         }
-        let table = catalog.table_by_id(first.table).map_or_else(Arc::default, |table| Arc::clone(&table.name));
-        violations.push(Violation { table, cause: Cause::View(error.message.clone()), rows: lost as u64 });
-        refusal.get_or_insert(error);
     }
     match refusal {
         Some(error) if blocks.is_empty() => Err(error),
@@ -279,7 +293,7 @@ fn take_failing(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, batch: &mut Batch
     if compute(&(0..0)).is_err() {
         return Ok(None);
     }
-    let Ok(Some(Sifted { good, error })) = sifted(batch.rows, usize::MAX, compute) else {
+    let Ok(Some(Sifted { good, error })) = sifted(batch.rows, || true, compute) else {
         return env.cancel.check().map(|()| None);
     };
     let before = batch.rows;
