@@ -1,8 +1,8 @@
 //! Clients that take nothing of their answers, and the memory that these hold meanwhile.
 //!
 //! Such a client may stay for minutes: a pager, or a program that works on the rows that it has. But nobody else can end its query or
-//! have its memory, so that some dozens of them would keep writes out. Invariant: while the node is short of memory, those that have
-//! stalled for [`LOOK`] hold [`limits::STALLED_PERCENT`] of it at most.
+//! have its memory, so that some dozens of them would keep writes out. Invariant: while others are refused the node's memory, those that
+//! have stalled for [`LOOK`] hold [`limits::STALLED_PERCENT`] of it at most.
 
 use olly_types::budget::Budget;
 use olly_types::limits;
@@ -39,13 +39,14 @@ impl Stalls {
     }
 
     /// For as long as a client takes nothing of an answer that holds what is reserved of these budgets. Ends when it must be cut off:
-    /// the share has no room for it, and less than another such share of the node's memory is free.
+    /// the share has no room for it, and somebody was refused the node's memory since the last look.
     pub(crate) async fn outstayed(&self, holds: &[Arc<Budget>]) -> io::Error {
         let mut counted = self.share.empty();
         loop {
+            let refusals = self.node.refusals();
             tokio::time::sleep(LOOK).await;
             let bytes = holds.iter().map(|budget| budget.used()).sum();
-            if counted.resize(bytes).is_err() && !self.node.has_room(self.share.limit()) {
+            if counted.resize(bytes).is_err() && self.node.refusals() > refusals {
                 self.cut.fetch_add(1, Relaxed);
                 let text = format!("it takes nothing of an answer that holds {bytes} bytes, and memory is short");
                 tracing::warn!("a client is cut off: {text}");

@@ -456,7 +456,7 @@ def unread(server, listener, stack):
         return
     client = Client("127.0.0.1", server.port(listener))
     stack.callback(client.disconnect)
-    stack.rows = getattr(stack, "rows", []) + [client.execute_iter(sql)]
+    client.execute_iter(sql)
 
 
 def stalled(server, name):
@@ -472,6 +472,7 @@ def test_clients_that_do_not_read_keep_no_write_out(own, listener):
         assert stalled(server, "stalled_clients_cut_total") == 0, "while there is memory"
         for _ in range(90):
             unread(server, listener, stack)
+        large = logs(1, 40_000)
+        until(lambda: post_otlp(server, large)[0] == 200, what="a large write")
         until(lambda: stalled(server, "stalled_clients_cut_total") > 0, what="a client that is cut off")
-        until(lambda: post_otlp(server, logs(1, 20_000))[0] == 200, what="a large write")
     assert "a client is cut off" in server.tail(1000)

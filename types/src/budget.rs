@@ -37,6 +37,7 @@ pub struct Budget {
     used: AtomicU64,
     peak: AtomicU64,
     wanted: AtomicU64,
+    refusals: AtomicU64,
     parent: Option<Arc<Budget>>,
     hooks: Hooks,
 }
@@ -94,8 +95,8 @@ impl Budget {
     }
 
     fn new(name: &'static str, limit: u64, parent: Option<Arc<Budget>>) -> Budget {
-        let (used, peak, wanted) = Default::default();
-        Budget { name, limit, used, peak, wanted, parent, hooks: Hooks::default() }
+        let (used, peak, wanted, refusals) = Default::default();
+        Budget { name, limit, used, peak, wanted, refusals, parent, hooks: Hooks::default() }
     }
 
     /// Names what gives memory back when the process' budget is spent: others come before a cache. The first one counts.
@@ -150,6 +151,10 @@ impl Budget {
     pub fn wanted(&self) -> u64 {
         self.wanted.load(Ordering::Relaxed)
     }
+    /// How often this budget itself had no room for what it would have had room for without others.
+    pub fn refusals(&self) -> u64 {
+        self.refusals.load(Ordering::Relaxed)
+    }
     pub fn limit(&self) -> u64 {
         self.limit
     }
@@ -199,6 +204,9 @@ impl Budget {
         {
             audit(Audited::Short);
             answer = ask();
+        }
+        if answer.is_err() && bytes <= self.limit {
+            self.refusals.fetch_add(1, Ordering::Relaxed);
         }
         answer
     }
@@ -314,6 +322,8 @@ mod tests {
         let refused = a.reserve(11).unwrap_err();
         assert_eq!(refused.budget, "a");
         assert_eq!(crate::Error::from(refused).class, crate::Class::Reject);
+        assert!(root.reserve(101).is_err());
+        assert_eq!((root.refusals(), a.refusals(), b.refusals()), (1, 1, 0));
         drop(held);
         assert_eq!((root.used(), a.used(), root.peak()), (0, 0, 70));
     }

@@ -101,6 +101,8 @@ pub struct Connection<I, W> {
     /// The query's blocks go without LowCardinality (`low_cardinality_allow_in_native_format = 0`).
     plain: bool,
     out: Vec<u8>,
+    /// The memory of the last query that gave rows, which a client that takes none of them holds.
+    answering: Option<Arc<Budget>>,
 }
 
 /// How a query ended for the connection.
@@ -125,18 +127,26 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             log: QueryLog::default(),
             plain: false,
             out: Vec::new(),
+            answering: None,
         }
     }
 
     async fn flush(&mut self) -> Result<()> {
-        let sent = async {
-            self.output.write_all(&self.out).await?;
-            self.output.flush().await
-        };
-        tokio::time::timeout(self.service.options.waits.send, sent)
-            .await
-            .unwrap_or_else(|_| Err(std::io::ErrorKind::TimedOut.into()))
-            .map_err(unwritten)?;
+        let mut rest = self.out.as_slice();
+        while !rest.is_empty() {
+            let taken = tokio::select! {
+                biased;
+                taken = tokio::time::timeout(self.service.options.waits.send, self.output.write(rest)) => {
+                    taken.unwrap_or_else(|_| Err(std::io::ErrorKind::TimedOut.into()))
+                }
+                e = self.service.stalls.outstayed(self.answering.as_slice()) => Err(e),
+            };
+            match taken.map_err(unwritten)? {
+                0 => return Err(unwritten(std::io::ErrorKind::WriteZero.into())),
+                n => rest = rest.get(n..).unwrap_or_default(),
+            }
+        }
+        self.output.flush().await.map_err(unwritten)?;
         self.out.clear();
         self.out.shrink_to(1 << 20);
         Ok(())
@@ -163,12 +173,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             return Ok(());
         }
         let _held = memory.reserve(self.out.len() as u64)?;
-        let stalls = Arc::clone(&self.service.stalls);
-        tokio::select! {
-            biased;
-            sent = self.flush_within(cancel.ended()) => sent?,
-            e = stalls.outstayed(std::slice::from_ref(memory)) => return Err(unwritten(e)),
-        }
+        self.flush_within(cancel.ended()).await?;
         cancel.check()
     }
 
@@ -461,6 +466,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let counters = Arc::clone(&rows.counters);
         let mut events = Events::new(revision, false, &service.backend.facts().host_name);
         let memory = Arc::clone(rows.memory());
+        self.answering = Some(Arc::clone(&memory));
         let (mut total, mut blocks) = (0u64, 0u64);
         let delay = rows.settings.u64_or("interactive_delay", PROGRESS.as_micros() as u64)?;
         let delay = Duration::from_micros(delay).clamp(LEAST_PROGRESS, MOST_PROGRESS);
@@ -497,7 +503,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                                     progress.write(&counters, elapsed(), revision, &mut self.out);
                                     let now = service.backend.now().0;
                                     events.write(&counters, &memory, elapsed(), now, &mut self.out)?;
-                                    self.give(&memory, &cancel).await?;
+                                    self.flush_within(cancel.ended()).await?;
                                 }
                                 event = heard(&mut self.input, heard_from) => match event {
                                     Heard::Cancel => {
