@@ -215,7 +215,9 @@ impl Binder<'_> {
         }
         // DataFusion cannot give out such keys, and those of sets are not made bytes.
         let is_empty: fn(&Type) -> bool = |ty| matches!(ty.base(), Type::Tuple(all) if all.is_empty());
-        if group.keys.iter().any(|(_, key)| !is_empty(&key.ty) && key.ty.is_or_holds(is_empty)) {
+        // One that stands alone and is never NULL has one value.
+        let is_constant = |ty: &Type| is_empty(ty) && !ty.is_nullable();
+        if group.keys.iter().any(|(_, key)| !is_constant(&key.ty) && key.ty.is_or_holds(is_empty)) {
             return Err(Error::unsupported("an empty tuple inside of a key of ROLLUP, CUBE or GROUPING SETS"));
         }
         if self.settings().bool_or("group_by_use_nulls", false)? {
@@ -228,7 +230,7 @@ impl Binder<'_> {
                     within += usize::from(parts > 1 && texts.contains(&part.key()));
                 });
                 group.parts |= within > 0;
-                if s.cyclic || matches!(&key.ty, Type::Tuple(all) if all.is_empty() || key.as_literal().is_some()) {
+                if s.cyclic || is_empty(&key.ty) || (matches!(key.ty, Type::Tuple(_)) && key.as_literal().is_some()) {
                     let what = "group_by_use_nulls = 1 with a constant tuple as a key, or aliases that name each other";
                     return Err(Error::unsupported(what));
                 }
