@@ -52,7 +52,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT arrayDistinct([1, 1, 2])"],
         infer: |a| {
             let t = item(&a[0].ty, "arrayDistinct")?.without_inner_dictionaries();
-            Ok(Type::array(if let Type::Nullable(t) = t { (*t).clone() } else { t }))
+            Ok(Type::array(if let Type::Nullable(own) = t.unnamed() { (**own).clone() } else { t }))
         },
         eval: distinct,
         ..BASE
