@@ -311,7 +311,7 @@ def test_a_view_that_fails_for_some_rows_costs_no_others(own, service, view):
     assert told.error_message.startswith("3 rejected: a materialized view fails") and "'never'" in told.error_message and "default.v" in told.error_message
     for table in ("otel_logs", "bodies"):
         assert server.query(f"SELECT Body FROM {table} ORDER BY Body").split() == ["1", "2", "3", "4"]
-    assert server.query("SELECT sum(n) FROM v") == "10\n"
+    assert server.query("SELECT sum(toUInt16(n)) FROM v") == "10\n"
 
 
 @pytest.mark.parametrize("bad, most", [(3, 3), (20, 500)])
@@ -327,7 +327,7 @@ def test_of_many_such_rows_the_neighbours_go_too_and_are_counted(own, service, b
 def test_so_are_the_times_of_traces_where_a_view_fails(own):
     server, now = own().start(), time.time_ns()
     server.query("ALTER TABLE otel_traces_trace_id_ts ADD COLUMN short String MATERIALIZED left(TraceId, 2)")
-    server.query("CREATE MATERIALIZED VIEW v ENGINE = Memory AS SELECT toUInt16(SpanName) AS n FROM otel_traces")
+    server.query("CREATE MATERIALIZED VIEW v ENGINE = Memory AS SELECT toUInt16(CAST(SpanName AS String)) AS n FROM otel_traces")
     assert send_spans(server, *[(trace, "never" if trace % 2 else "1", now, now) for trace in range(1, 9)]) == 4
     assert server.query("SELECT short FROM otel_traces_trace_id_ts ORDER BY ALL").split() == ["02", "04", "06", "08"]
 
