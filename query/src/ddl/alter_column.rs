@@ -433,6 +433,11 @@ impl<'a> Columns<'a> {
         let others = namesakes(&t.columns, &column);
         self.renamed.push(to.to_string());
         self.added.iter_mut().filter(|name| name.as_str() == from).for_each(|name| *name = to.to_string());
+        // Its TTL is still the one that has read a dropped column, and must not come to read another of that name.
+        let (was, is) = (super::readers::ttl_of(from), super::readers::ttl_of(to));
+        for (_, before) in &mut self.dropped {
+            before.iter_mut().filter(|what| **what == was).for_each(|what| what.clone_from(&is));
+        }
         at(t, i)?.name = to.into();
         let renamed = |text: &mut String| -> Result<()> {
             if reads(text, from) {

@@ -217,6 +217,11 @@ pub(super) fn is_materialized_from(t: &TableSchema, column: &ColumnDef) -> bool 
         || !crate::bind::changed::made_of(t, std::iter::once(column.id)).is_empty()
 }
 
+/// What [`readers`] calls the TTL of a column.
+pub(super) fn ttl_of(column: &str) -> String {
+    format!("the TTL of column `{column}`")
+}
+
 /// The TTLs, indexes and constraints that read a column, as messages call them.
 pub(super) fn readers(t: &TableSchema, column: &ColumnDef) -> Vec<String> {
     let is_read = |text: &str| reads_column(&t.columns, text, column);
@@ -224,7 +229,7 @@ pub(super) fn readers(t: &TableSchema, column: &ColumnDef) -> Vec<String> {
     if is_among(&t.columns, &ttl::names(&t.ttl_text), column) {
         out.push("the TTL of the table".to_string());
     }
-    out.extend(expiring_by(t, column).map(|c| format!("the TTL of column `{}`", c.name)));
+    out.extend(expiring_by(t, column).map(|c| ttl_of(&c.name)));
     out.extend(t.indexes.iter().filter(|i| is_read(&i.expression)).map(|i| format!("skip index {}", i.name)));
     out.extend(t.constraints.iter().filter(|k| is_read(&k.expression)).map(|k| format!("constraint {}", k.name)));
     out
