@@ -82,6 +82,8 @@ impl Columns<'_> {
             // The column came in this statement, or its table has no rows of its own.
             None => old.former.is_some(),
         };
+        let first = old.former.and_then(|id| t.column(id));
+        let undone = undone || first.is_some_and(|first| keeps_numbers(&first.ty, &old.ty, &next.ty));
         let mut former = ColumnDef { hidden: true, undone, role: None, codec: None, ttl: None, ..old };
         if filled {
             // What NULL becomes in rows from before, whatever later commands make of the default.
@@ -110,6 +112,16 @@ impl Columns<'_> {
             let bound = with_binder(env, |b| b.unhidden(|| b.in_other_type(self.table, column.id, ty, all)))?;
             run::feed(env, bound, &mut |_| Ok(true))
         })
+    }
+}
+
+/// Whether a UInt8 that has become a Bool becomes a number again. ClickHouse has rewritten nothing for the Bool, so 7 is still 7.
+fn keeps_numbers(first: &Type, between: &Type, last: &Type) -> bool {
+    match (first, between, last) {
+        (Type::Array(first), Type::Array(between), Type::Array(last))
+        | (Type::Nullable(first), Type::Nullable(between), Type::Nullable(last)) => keeps_numbers(first, between, last),
+        (Type::UInt8, Type::Bool, _) => last.base().is_integer() || last.base().is_float(),
+        _ => false,
     }
 }
 
