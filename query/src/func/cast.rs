@@ -58,6 +58,15 @@ pub fn string_options(ty: &Type, context: &EvalContext) -> Result<TextOptions> {
     }
 }
 
+/// Values as `toString` and CAST write them. Unlike formats and `concat` these cut the zeros of a Time64 too, where that is asked for.
+pub fn as_string(array: &ArrayRef, ty: &Type, context: &EvalContext) -> Result<ArrayRef> {
+    let texts = to_text(array, ty, &string_options(ty, context)?)?;
+    match ty {
+        Type::Time(Some(1..)) if context.formats.shown.fractions_by_thousands => super::day_time::by_thousands(&texts),
+        _ => Ok(texts),
+    }
+}
+
 /// `array` of type `from` as type `to`. With `OnError::Null`, `to` is Nullable.
 pub fn convert(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_error: OnError) -> Result<ArrayRef> {
     let (from, to) = (from.unnamed(), to.unnamed());
@@ -193,7 +202,7 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
             Ok(flags((0..array.len()).map(|i| values.value(i).iter().any(|b| *b != 0)).collect()))
         }
         (Type::FixedString(_), Type::String) => coerce(array, from, to),
-        (_, Type::String) => to_text(array, from, &string_options(from, context)?),
+        (_, Type::String) => as_string(array, from, context),
         (Type::String, Type::FixedString(n)) => fixed(array, *n, on_error),
         // The zero bytes at its end count too.
         (Type::FixedString(own), Type::FixedString(n)) if own > n && on_error != OnError::Fail => {

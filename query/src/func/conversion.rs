@@ -1,6 +1,6 @@
 //! The toX functions of numbers, decimals, texts, UUIDs and addresses, with OrNull, OrZero and OrDefault. Of times: `conversion_time`.
 
-use super::cast::{OnError, convert, string_options};
+use super::cast::{OnError, as_string, convert};
 use super::conversion_default::{OR_DEFAULT, or_default, or_default_type};
 use super::datetime::constant_text;
 use super::num::*;
@@ -257,7 +257,7 @@ fn to_string(call: &Call<'_>) -> Result<ArrayRef> {
             _ => Type::DateTime(Some(zone)),
         };
     }
-    olly_types::text::to_text(&call.array(0)?, &ty, &string_options(&ty, call.context)?)
+    as_string(&call.array(0)?, &ty, call.context)
 }
 
 fn fixed_type(args: &[Arg]) -> Result<Type> {
