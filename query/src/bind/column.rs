@@ -1,7 +1,7 @@
 //! Columns by name: which table a name means, what stands behind it, and its subcolumns.
 
 use super::array_operators::mapped;
-use super::{Binder, Scope, Source, SourceColumn, Target, call_named};
+use super::{Binder, Clause, Scope, Source, SourceColumn, Target, call_named};
 use crate::engine::Used;
 use crate::expr::Expr;
 use crate::sql::rewrite::is_within;
@@ -159,7 +159,10 @@ impl Binder<'_> {
                 super::cast(self.of_partition_key(table, &name, &key, s)?, &ty, &self.env.context)
             }
             Target::Alias(text) => {
-                let (text, ty, name) = (Arc::clone(text), ty.clone(), Arc::clone(name));
+                // It is not stored, so a query has it in the zone of its expression, or else of the session.
+                let is_for_stored = self.is_of_table.get() || s.forbid == Some(Clause::Mutation);
+                let ty = if is_for_stored { ty.clone() } else { ty.in_session_zone() };
+                let (text, name) = (Arc::clone(text), Arc::clone(name));
                 super::cast(self.table_expression(table, &name, &text, s)?, &ty, &self.env.context)
             }
         }
