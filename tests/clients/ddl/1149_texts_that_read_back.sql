@@ -7,3 +7,4 @@ SELECT formatQuery('SELECT * FROM t SAMPLE 25 AS u');
 SELECT formatQuery('ALTER TABLE t MODIFY COLUMN c NOT() NULL');
 SELECT formatQuery('INSERT INTO t (-nan) VALUES');
 SELECT formatQuery('INSERT INTO t (a, b + 1) VALUES');
+SELECT formatQuery('SELECT 1 GROUP BY GROUPING SETS ((a, b))'), formatQuery('SELECT 1 GROUP BY GROUPING SETS ((), ())'), formatQuery('SELECT 1 GROUP BY GROUPING SETS (())');

@@ -171,13 +171,12 @@ impl Writer {
                 self.indent += 1;
                 self.line();
                 self.push("GROUPING SETS (");
-                let empty = sets.iter().all(Vec::is_empty);
                 self.indent += 1;
                 for (i, set) in sets.iter().enumerate() {
                     if i > 0 {
                         self.push(",");
                     }
-                    if !empty && self.multiline || i > 0 {
+                    if sets.len() > 1 && self.multiline || i > 0 {
                         self.line();
                     }
                     self.push("(");
