@@ -75,36 +75,24 @@ const ROWS_OF_A_TRY: u64 = 16_384;
 /// A view's, where it is no fault of single rows, or no row is left.
 fn followed(env: &Arc<QueryEnv>, done: Completed, derive: Derive) -> Result<Completed> {
     let Completed { blocks: given, mut violations } = done;
-    let (catalog, mut blocks, mut refusal) = (&*env.shared.catalog, Vec::with_capacity(given.len()), None);
-    let tries = Cell::new(0);
+    let (mut blocks, mut refusal, tries) = (Vec::with_capacity(given.len()), None, Cell::new(0));
     for mut block in given {
         while let Some(first) = block.sections.first() {
-            let (rows, mut whole, reads) = (first.batch.rows, None, env.counters.reads());
-            let of_some = |some: &Range<usize>| {
-                env.cancel.check()?;
-                // The limits of a view are those of each try.
-                env.counters.reset_reads(reads);
-                let is_whole = some.len() == rows;
-                let picked = || BooleanBuffer::collect_bool(rows, |row| some.contains(&row));
-                let mut tried = if is_whole { block.clone() } else { only(env, &block, picked(), derive)? };
-                let (answered, before) =
-                    (settle_trace_times(catalog, &mut tried), env.counters.read_rows.load(Relaxed));
-                let made = with_rows_of_views(env, tried, &Followers::but_for(answered));
-                if is_whole {
-                    return made.map(|made| whole = Some(made));
+            let Sifted { good, error } = match with_views_or_sifted(env, &block, derive, &tries)? {
+                Ok(whole) => {
+                    blocks.push(whole);
+                    break;
                 }
-                tries.update(|n| n + 1 + env.counters.read_rows.load(Relaxed).saturating_sub(before) / ROWS_OF_A_TRY);
-                made.map(drop)
+                Err(sifted) => sifted,
             };
-            let Some(Sifted { good, error }) = sifted(rows, || tries.get() < TRIES_OF_VIEWS, of_some)? else {
-                blocks.extend(whole);
-                break;
-            };
-            env.counters.reset_reads(reads);
             // Rows that fail only together, as those of too many partitions, go together.
-            let left = Some(good.count_set_bits()).filter(|left| *left < rows).unwrap_or(0);
-            let table = catalog.table_by_id(first.table).map_or_else(Arc::default, |table| Arc::clone(&table.name));
-            violations.push(Violation { table, cause: Cause::View(error.message.clone()), rows: (rows - left) as u64 });
+            let left = Some(good.count_set_bits()).filter(|left| *left < good.len()).unwrap_or(0);
+            let table = env.shared.catalog.table_by_id(first.table).map_or_else(Arc::default, |t| Arc::clone(&t.name));
+            violations.push(Violation {
+                table,
+                cause: Cause::View(error.message.clone()),
+                rows: (good.len() - left) as u64,
+            });
             refusal.get_or_insert(error);
             if left == 0 {
                 break;
@@ -117,6 +105,39 @@ fn followed(env: &Arc<QueryEnv>, done: Completed, derive: Derive) -> Result<Comp
         Some(error) if blocks.is_empty() => Err(error),
         _ => Ok(Completed { blocks, violations }),
     }
+}
+
+/// A block with the rows of its views; or, where one fails, which rows of its first section are good. `tries` counts the search.
+fn with_views_or_sifted(
+    env: &Arc<QueryEnv>,
+    block: &WriteBlock,
+    derive: Derive,
+    tries: &Cell<u64>,
+) -> Result<std::result::Result<WriteBlock, Sifted>> {
+    let (rows, reads) = (block.sections.first().map_or(0, |first| first.batch.rows), env.counters.reads());
+    let with_views = |mut block: WriteBlock| {
+        let answered = settle_trace_times(&*env.shared.catalog, &mut block);
+        with_rows_of_views(env, block, &Followers::but_for(answered))
+    };
+    let error = match with_views(block.clone()) {
+        Ok(whole) => return Ok(Ok(whole)),
+        Err(e) => e,
+    };
+    let of_some = |some: &Range<usize>| {
+        if some.len() == rows {
+            return Err(error.clone());
+        }
+        env.cancel.check()?;
+        // The limits of a view are those of each try.
+        env.counters.reset_reads(reads);
+        let before = env.counters.read_rows.load(Relaxed);
+        let made = with_views(only(env, block, BooleanBuffer::collect_bool(rows, |row| some.contains(&row)), derive)?);
+        tries.update(|n| n + 1 + env.counters.read_rows.load(Relaxed).saturating_sub(before) / ROWS_OF_A_TRY);
+        made.map(drop)
+    };
+    let found = sifted(rows, || tries.get() < TRIES_OF_VIEWS, of_some)?;
+    env.counters.reset_reads(reads);
+    found.map(Err).ok_or(error)
 }
 
 /// A block with some rows of its first section, and what is made of these in the place of a second.
