@@ -100,7 +100,7 @@ pub(super) async fn rows(
     let (counters, memory, beside) = (Arc::clone(&rows.counters), Arc::clone(rows.memory()), rows.memory_beside());
     let encoder = Encoder::new(answer.frames, answer.encoding, answer.level, &beside);
     let encoder = encoder.map_err(|e| lower_level(e, answer.level)).inspect_err(|e| rows.fail(e))?;
-    q.wire.holds(&q.service.stalls, [Arc::clone(&memory), Arc::clone(&beside)]);
+    q.wire.carries(q.service.stalls.watch(vec![Arc::clone(&memory), Arc::clone(&beside)]));
     let (service, started, progress, wire) = (Arc::clone(&q.service), q.started, q.progress, Arc::clone(&q.wire));
     let told = || summary(&counters, service.backend.nanos_since(started), memory.peak());
     let first = telling(rows.next(), progress, &wire, || Some(told())).await?;
@@ -131,6 +131,10 @@ pub(super) async fn rows(
             Ok(Some(piece)) => {
                 early.held.grow(piece.held.bytes()).map_err(Error::from).inspect_err(|e| pump.rows.fail(e))?;
                 early.bytes.extend_from_slice(&piece.bytes);
+                // No socket makes it wait here, and the thread has other connections.
+                if pump.has_text && !pump.ended {
+                    tokio::task::yield_now().await;
+                }
             }
             Ok(None) => break,
             // Nothing was sent yet: the error has a status of its own.

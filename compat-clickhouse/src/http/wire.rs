@@ -5,9 +5,8 @@
 //! Invariant: bytes of ours go out only before the first byte of an answer's head.
 
 use super::long_url::LongUrls;
-use crate::stalls::Stalls;
+use crate::stalls::{Watched, given_up};
 use futures::future::BoxFuture;
-use olly_types::budget::Budget;
 use parking_lot::Mutex;
 use std::io;
 use std::pin::Pin;
@@ -32,8 +31,8 @@ pub struct Wire {
     writer: futures::task::AtomicWaker,
     /// The request at hand changes nothing.
     only_reads: AtomicBool,
-    /// See [`Wire::holds`].
-    held: Mutex<Option<(Arc<Stalls>, [Arc<Budget>; 2])>>,
+    /// See [`Wire::carries`].
+    answer: Mutex<Option<Arc<Watched>>>,
     out: Mutex<Out>,
 }
 
@@ -72,17 +71,8 @@ impl Socket {
             self.stuck = None;
             return polled;
         }
-        let stuck = self.stuck.get_or_insert_with(|| {
-            let held = self.wire.held.lock().clone();
-            let outstayed = async move {
-                match held {
-                    Some((stalls, budgets)) => stalls.outstayed(&budgets).await,
-                    None => std::future::pending().await,
-                }
-            };
-            let patient = tokio::time::timeout(self.patience, outstayed);
-            Box::pin(async { patient.await.unwrap_or_else(|_| io::ErrorKind::TimedOut.into()) })
-        });
+        let stuck =
+            self.stuck.get_or_insert_with(|| Box::pin(given_up(self.patience, self.wire.answer.lock().clone())));
         let Poll::Ready(e) = stuck.as_mut().poll(cx) else { return Poll::Pending };
         self.stuck = None;
         Poll::Ready(Err(e))
@@ -99,7 +89,7 @@ pub fn split(socket: TcpStream, patience: Duration, urls: Option<Arc<LongUrls>>)
         cut: AtomicBool::new(false),
         writer: Default::default(),
         only_reads: AtomicBool::new(false),
-        held: Mutex::default(),
+        answer: Mutex::default(),
         out,
     };
     let wire = Arc::new(wire);
@@ -133,9 +123,9 @@ impl Wire {
         self.out.lock().next = Next::Head;
     }
 
-    /// Names the budgets of the answer at hand, for the time in which its client takes nothing. Its last bytes outlive its query.
-    pub fn holds(&self, stalls: &Arc<Stalls>, budgets: [Arc<Budget>; 2]) {
-        *self.held.lock() = Some((Arc::clone(stalls), budgets));
+    /// Names the answer at hand, for the time in which its client takes nothing. Its last bytes outlive its query.
+    pub(super) fn carries(&self, answer: Arc<Watched>) {
+        *self.answer.lock() = Some(answer);
     }
 
     /// Says whether the request at hand ends with its client. One that was sent whole and changes something does not.

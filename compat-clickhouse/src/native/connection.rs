@@ -13,6 +13,7 @@ use crate::block::{Block, Few, parted};
 use crate::compress::Method;
 use crate::input::{Held, Input, at_end, read_varint};
 use crate::service::Service;
+use crate::stalls::{Watched, given_up};
 use futures::FutureExt;
 use olly_query::engine::{ClientInfo, Execution, QueryText, RowStream, Session, Settings};
 use olly_query::expr::CancelToken;
@@ -101,8 +102,8 @@ pub struct Connection<I, W> {
     /// The query's blocks go without LowCardinality (`low_cardinality_allow_in_native_format = 0`).
     plain: bool,
     out: Vec<u8>,
-    /// The memory of the last query that gave rows, which a client that takes none of them holds.
-    answering: Option<Arc<Budget>>,
+    /// That of the last query that gave rows.
+    answer: Option<Arc<Watched>>,
 }
 
 /// How a query ended for the connection.
@@ -127,7 +128,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             log: QueryLog::default(),
             plain: false,
             out: Vec::new(),
-            answering: None,
+            answer: None,
         }
     }
 
@@ -136,10 +137,8 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         while !rest.is_empty() {
             let taken = tokio::select! {
                 biased;
-                taken = tokio::time::timeout(self.service.options.waits.send, self.output.write(rest)) => {
-                    taken.unwrap_or_else(|_| Err(std::io::ErrorKind::TimedOut.into()))
-                }
-                e = self.service.stalls.outstayed(self.answering.as_slice()) => Err(e),
+                taken = self.output.write(rest) => taken,
+                e = given_up(self.service.options.waits.send, self.answer.clone()) => Err(e),
             };
             match taken.map_err(unwritten)? {
                 0 => return Err(unwritten(std::io::ErrorKind::WriteZero.into())),
@@ -466,7 +465,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let counters = Arc::clone(&rows.counters);
         let mut events = Events::new(revision, false, &service.backend.facts().host_name);
         let memory = Arc::clone(rows.memory());
-        self.answering = Some(Arc::clone(&memory));
+        self.answer = Some(service.stalls.watch(vec![Arc::clone(&memory)]));
         let (mut total, mut blocks) = (0u64, 0u64);
         let delay = rows.settings.u64_or("interactive_delay", PROGRESS.as_micros() as u64)?;
         let delay = Duration::from_micros(delay).clamp(LEAST_PROGRESS, MOST_PROGRESS);
