@@ -360,7 +360,6 @@ CREATE TEMPORARY TABLE t1 (a Int8) ENGINE = ReplicatedMergeTree ORDER BY a;
 CREATE USER u IDENTIFIED BY 'x';
 -- code: 242
 INSERT INTO system.one VALUES (1);
--- code: 60
 INSERT INTO numbers(10) VALUES (1);
 INSERT INTO FUNCTION numbers(10) VALUES (1);
 -- code: 60

@@ -103,7 +103,7 @@ impl Parser<'_> {
                         || item.parenthesized
                     {
                         self.pos = save;
-                        return self.expected("identifier");
+                        return Err(self.message("Expected the name of a column, * or COLUMNS(…)"));
                     }
                     items.push(item);
                 }
