@@ -27,6 +27,8 @@ pub trait Backend: Send + Sync + 'static {
     fn facts(&self) -> &Facts;
     /// The catalog as a tenant sees it.
     fn catalog(&self, tenant: TenantId) -> Arc<dyn CatalogView>;
+    /// How many statements have found all places of queries taken since the start.
+    fn refused_places(&self) -> u64;
 }
 
 #[async_trait]
@@ -45,6 +47,9 @@ impl Backend for Engine {
     }
     fn catalog(&self, tenant: TenantId) -> Arc<dyn CatalogView> {
         Arc::clone(&self.of(tenant).catalog)
+    }
+    fn refused_places(&self) -> u64 {
+        self.shared().processes.refusals()
     }
 }
 
@@ -108,7 +113,8 @@ impl Service {
     ) -> Arc<Service> {
         let display_name = backend.facts().host_name.to_string();
         let sessions = Sessions::default();
-        let (budget, stalls) = (node.child("client requests", node.limit() / 4), Stalls::new(node));
+        let (budget, engine) = (node.child("client requests", node.limit() / 4), Arc::clone(&backend));
+        let stalls = Stalls::new(node, move || engine.refused_places());
         Arc::new(Service { backend, auth, display_name, sessions, connections, budget, stalls, options })
     }
 

@@ -450,6 +450,7 @@ pub fn engine_with(
         snapshots: Arc::clone(store) as Arc<dyn SnapshotSource>,
         clock,
         sessions: crate::engine::session::share(&budget),
+        whole_budget: Arc::clone(&budget),
         budget,
         processes: Arc::new(ProcessList::default()),
         mutations: Arc::default(),

@@ -67,6 +67,7 @@ fn parts_of(db: &Db) -> (Engine, Arc<Session>) {
         snapshots: Arc::new(Parts(shard)),
         clock: Arc::clone(&s.clock),
         budget: Arc::clone(&s.budget),
+        whole_budget: Arc::clone(&s.whole_budget),
         sessions: Arc::clone(&s.sessions),
         mutations: Arc::default(),
         parts: Arc::default(),

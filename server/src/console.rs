@@ -17,9 +17,8 @@ use olly_compat_clickhouse::connections::Connections;
 use olly_compat_clickhouse::stalls::Stalls;
 use olly_ingest::{Authenticator, IngestMetrics};
 use olly_query::engine::{ProcessList, ShownParts};
-use olly_raft::{FlushMemory, Identity, Node, OpenFiles};
+use olly_raft::{Identity, Node, ShardOptions};
 use olly_types::budget::Budget;
-use olly_types::part_log::PartLog;
 use parking_lot::RwLock;
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -43,13 +42,9 @@ pub struct Parts {
     pub stalls: Arc<Stalls>,
     pub processes: Arc<ProcessList>,
     pub shown_parts: Arc<ShownParts>,
-    pub part_log: Arc<PartLog>,
     pub merge_failures: Arc<olly_query::ddl::MergeFailures>,
-    /// Bytes of a table's memtable before it is flushed.
-    pub memtable_bytes: u64,
-    /// What flushes work with.
-    pub flushes: FlushMemory,
-    pub part_files: Arc<OpenFiles>,
+    /// The memory, files and limits that the data groups work with.
+    pub shards: ShardOptions,
     pub log: Arc<olly_compat_clickhouse::system::Log>,
     /// What OTLP requests hold.
     pub otlp_budget: Arc<Budget>,

@@ -8,6 +8,7 @@
 use crate::allocator;
 use olly_raft::FlushMemory;
 use olly_types::budget::{Audited, Budget, Reservation};
+use olly_types::limits;
 use parking_lot::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
@@ -17,8 +18,8 @@ use tokio_util::sync::CancellationToken;
 /// How often the resident set is looked at, whoever reserves.
 const LOOK: Duration = Duration::from_millis(50);
 
-/// One part in so many of the budget is never recorded away: small requests are served beside one that takes more than it
-/// reserved. Beyond the budget it is what all requests together may have, so that it does not grow look by look.
+/// One part in so many of the budget, beside the headroom of writes, is never recorded away: small requests are served beside one that
+/// takes more than it reserved. Beyond the budget it is what all requests together may have, so that it does not grow look by look.
 const LEFT_SHARE: u64 = 16;
 
 /// Bytes that the operating system counts for this process, now and at most.
@@ -157,7 +158,7 @@ impl Watch {
 /// known to be unused, and `stays` is no request's.
 fn look(budget: &Budget, record: &mut Reservation, resident: u64, idle: u64, stays: u64) {
     let reserved = budget.used().saturating_sub(record.bytes());
-    let left = budget.limit() / LEFT_SHARE;
+    let left = budget.limit() / LEFT_SHARE + limits::write_headroom(budget.limit());
     let kept = if resident < budget.limit() { reserved + left } else { reserved.max(stays + left) };
     record.force(resident.saturating_sub(reserved.saturating_sub(idle)).min(budget.limit().saturating_sub(kept)));
 }
@@ -194,13 +195,14 @@ mod tests {
         look(&budget, &mut record, 450, 100, 0);
         assert_eq!(record.bytes(), 250, "what is set aside and unused covers nothing");
         look(&budget, &mut record, 990, 0, 0);
-        assert_eq!(budget.used(), 1000 - 1000 / LEFT_SHARE);
-        assert!(budget.reserve(1000 / LEFT_SHARE + 1).is_err(), "little more is given out");
+        let left = 1000 / LEFT_SHARE + limits::write_headroom(1000);
+        assert_eq!(budget.used(), 1000 - left);
+        assert!(budget.reserve(left + 1).is_err(), "little more is given out");
         look(&budget, &mut record, 1200, 0, 0);
         assert_eq!(budget.used(), 1000);
         assert!(budget.reserve(1).is_err(), "beyond the budget requests have more than what is left to them");
         look(&budget, &mut record, 1200, 0, 300);
-        let small = budget.reserve(1000 / LEFT_SHARE).unwrap();
+        let small = budget.reserve(left).unwrap();
         look(&budget, &mut record, 1300, 0, 300);
         assert!(budget.reserve(1).is_err(), "and they get that once");
         drop(small);

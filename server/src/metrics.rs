@@ -155,16 +155,19 @@ fn widest(parts: &Parts) -> u64 {
 /// deduplication, which is a time.
 fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
     let share = |used: u64, limit: u64| used as f64 / limit.max(1) as f64;
+    let of = |(used, limit): (u64, u64)| share(used, limit);
     let most = |f: fn(&olly_raft::GroupMetrics) -> u64| node.groups.iter().map(f).max().unwrap_or(0);
     let sum = |f: fn(&olly_raft::GroupMetrics) -> u64| node.groups.iter().map(f).sum::<u64>();
     let memtables = budget.limit() * limits::MEMTABLE_PERCENT / 100;
     head(out, "limit_fill", "gauge", "Used share of each limit.");
     for (name, fill) in [
         ("memory_budget", share(budget.used(), budget.limit())),
-        ("flush_percent", share(parts.flushes.fill().0, parts.flushes.fill().1)),
-        ("stalled_percent", share(parts.stalls.fill().0, parts.stalls.fill().1)),
+        ("flush_percent", of(parts.shards.flushes.fill())),
+        ("write_headroom_percent", of(parts.shards.write_headroom())),
+        ("stalled_percent", of(parts.stalls.memory.fill())),
+        ("stalled_queries", of(parts.stalls.places.fill())),
         ("memtable_percent", share(sum(|g| g.memtable_bytes), memtables)),
-        ("memtable_bytes", share(most(|g| g.memtable_most_bytes), parts.memtable_bytes)),
+        ("memtable_bytes", share(most(|g| g.memtable_most_bytes), parts.shards.memtable_bytes)),
         // The flush begins when that age has passed.
         ("flush_age_seconds", share(most(|g| g.memtable_age_seconds), limits::FLUSH_AGE_SECONDS).min(1.0)),
         ("wal_queue", share(node.wal_queued_bytes, node.wal_queue_limit)),
@@ -174,7 +177,7 @@ fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
         ("otlp_requests", share(parts.otlp_budget.used(), parts.otlp_budget.limit())),
         ("query_log_rows", share(parts.log.len() as u64, limits::QUERY_LOG_ROWS)),
         ("shown_parts_bytes", share(parts.shown_parts.bytes(), limits::SHOWN_PARTS_BYTES)),
-        ("part_log_bytes", share(parts.part_log.bytes(), limits::PART_LOG_BYTES)),
+        ("part_log_bytes", share(parts.shards.part_log.bytes(), limits::PART_LOG_BYTES)),
         ("request_body_bytes", share(parts.ingest.largest_body(), limits::REQUEST_BODY_BYTES)),
         ("write_queue", share(node.queue_bytes, node.queue_limit)),
         ("rewrite_bytes", share(node.rewrite_bytes, limits::REWRITE_BYTES)),
@@ -184,7 +187,7 @@ fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
         ("pinned_dead_bytes", share(most(|g| g.pinned_dead_bytes), limits::PINNED_DEAD_BYTES)),
         ("deduplication_ids", share(most(|g| g.remembered_ids), limits::DEDUPLICATION_IDS)),
         ("connections", share(parts.connections.open() as u64, parts.connections.limit() as u64)),
-        ("open_part_files", share(parts.part_files.fill().0, parts.part_files.fill().1)),
+        ("open_part_files", of(parts.shards.files.fill())),
         ("running_queries", share(parts.processes.len() as u64, limits::RUNNING_QUERIES)),
         ("long_evaluations", share(olly_query::expr::turn::aside(), limits::LONG_EVALUATIONS)),
         ("waiting_evaluations", share(olly_query::expr::turn::waiting(), limits::WAITING_EVALUATIONS)),
@@ -210,9 +213,9 @@ fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
         // The table has the defaults; some are configured, or follow from the machine.
         let value = match name.as_str() {
             "memory_budget" => budget.limit(),
-            "memtable_bytes" => parts.memtable_bytes,
+            "memtable_bytes" => parts.shards.memtable_bytes,
             "connections" => parts.connections.limit() as u64,
-            "open_part_files" => parts.part_files.fill().1,
+            "open_part_files" => parts.shards.files.fill().1,
             _ => limit.value,
         };
         let _ = writeln!(out, "ollystack_limit{{limit=\"{name}\",unit=\"{}\"}} {value}", limit.unit);

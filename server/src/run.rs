@@ -132,14 +132,13 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
 
     let spill = config.data.join("tmp").join("spill");
     let memtable_bytes = config.memtable;
-    let part_files = OpenFiles::new(descriptors.part_files);
-    let shards = ShardOptions { memtable_bytes, files: Arc::clone(&part_files), ..ShardOptions::new(&budget) };
-    let (flushes, part_log) = (shards.flushes.clone(), Arc::clone(&shards.part_log));
-    watch.stays(Arc::clone(&shards.memtables), flushes.clone());
+    let shards =
+        ShardOptions { memtable_bytes, files: OpenFiles::new(descriptors.part_files), ..ShardOptions::new(&budget) };
+    watch.stays(Arc::clone(&shards.memtables), shards.flushes.clone());
     // Until the tables have this start's retention: that of the last one would take rows that this one's keeps.
     let stopped = Arc::clone(&shards.stopped);
     stopped.set(None, Merges::OfTtl, true);
-    let options = Options { budget: Arc::clone(&budget), shards: Some(shards), ..Options::default() };
+    let options = Options { budget: Arc::clone(&budget), shards: Some(shards.clone()), ..Options::default() };
     let began = std::time::Instant::now();
     let node_env = env.clone();
     let refused = |e: Error| doors::not_opened(&config.data, &e);
@@ -186,16 +185,18 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let settings = system_tables::settings(config, descriptors.connections, &spill, files.folder());
     let watched = Arc::clone(&console_state);
     let figures = move || system_tables::figures(&watched);
-    let system = system::Tables::new(Arc::clone(&log), Arc::clone(&part_log), settings, figures);
+    let system = system::Tables::new(Arc::clone(&log), Arc::clone(&shards.part_log), settings, figures);
     let takes_otlp = grpc_door.is_some() || otlp_door.is_some();
     let shown_parts = Arc::new(olly_query::engine::ShownParts::default());
+    let of_queries = budget.leaving(limits::write_headroom(budget.limit()));
     let shared = Shared {
         catalog: node.catalog(),
         proposer: node.proposer(),
         snapshots: node.snapshots(),
         clock: Arc::clone(&clock),
-        budget: Arc::clone(&budget),
-        sessions: olly_query::engine::session::share(&budget),
+        sessions: olly_query::engine::session::share(&of_queries),
+        budget: of_queries,
+        whole_budget: Arc::clone(&budget),
         mutations: Arc::default(),
         parts: Arc::clone(&shown_parts),
         dictionaries: Arc::default(),
@@ -300,14 +301,11 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         ingest: otlp.metrics(),
         stalls: Arc::clone(&service.stalls),
         otlp_budget,
-        memtable_bytes,
-        flushes,
-        part_files,
+        shards,
         log,
         connections,
         processes: Arc::clone(&processes),
         shown_parts,
-        part_log,
         merge_failures,
     });
     Ok(Running { addresses, node, stop, tasks, processes, _queries: queries })

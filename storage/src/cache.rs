@@ -58,6 +58,11 @@ impl PageCache {
         PageCache { budget, slots: Default::default(), order: Mutex::default() }
     }
 
+    /// What it holds, and would give back.
+    pub(crate) fn bytes(&self) -> u64 {
+        self.budget.used()
+    }
+
     fn slots(&self, key: &PageKey) -> Option<&Slots> {
         let mixed = (key.file ^ key.offset.rotate_left(17)).wrapping_mul(0x9E37_79B9_7F4A_7C15);
         self.slots.get((mixed >> 60) as usize % SHARDS)

@@ -446,33 +446,3 @@ def test_with_the_fewest_descriptors_the_one_too_many_is_told(own):
         until(lambda: "\nollystack_connections_open 16\n" in server.console("/metrics")[1], what="16 open connections")
         with pytest.raises(QueryError, match="16 are open"):
             server.query("SELECT 1")
-
-
-def unread(server, listener, stack):
-    """Asks for an answer without end, of which it takes the first piece at most."""
-    sql = "SELECT repeat('x', 1000), number FROM system.numbers"
-    if listener == "clickhouse-http":
-        stack.enter_context(connect(server, listener, f"POST / HTTP/1.1\r\nHost: x\r\nContent-Length: {len(sql)}\r\n\r\n{sql}".encode()))
-        return
-    client = Client("127.0.0.1", server.port(listener))
-    stack.callback(client.disconnect)
-    client.execute_iter(sql)
-
-
-def stalled(server, name):
-    return float(re.search(rf"\nollystack_{re.escape(name)} (\S+)", server.console("/metrics")[1])[1])
-
-
-@pytest.mark.parametrize("listener", ["clickhouse-http", "clickhouse-native"])
-def test_clients_that_do_not_read_keep_no_write_out(own, listener):
-    server = own("--memory", "256MiB").start()
-    with contextlib.ExitStack() as stack:
-        unread(server, listener, stack)
-        until(lambda: stalled(server, 'limit_fill{limit="stalled_percent"}') > 0, what="a client that has stalled")
-        assert stalled(server, "stalled_clients_cut_total") == 0, "while there is memory"
-        for _ in range(90):
-            unread(server, listener, stack)
-        large = logs(1, 40_000)
-        until(lambda: post_otlp(server, large)[0] == 200, what="a large write")
-        until(lambda: stalled(server, "stalled_clients_cut_total") > 0, what="a client that is cut off")
-    assert "a client is cut off" in server.tail(1000)

@@ -2,7 +2,6 @@
 import contextlib
 import os
 import random
-import re
 import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -151,15 +150,11 @@ def test_an_insert_outlives_a_view_that_is_dropped_meanwhile(server, db):
     assert db.query("SELECT x FROM t") == "1\n"
 
 
-def metrics(server):
-    return {name: float(value) for name, value in re.findall(r"^ollystack_(\S+) (\S+)", server.console("/metrics")[1], re.M)}
-
-
 def test_a_dictionary_that_is_dropped_during_a_reload_gives_its_memory_back(own):
     server = own().start()
 
     def reserved():
-        now = metrics(server)
+        now = server.metrics()
         return now["memory_reserved_bytes"] - now["memory_unreserved_bytes"]
 
     # The larger dictionary has about twice as much.
@@ -190,7 +185,7 @@ def test_nothing_is_kept_of_a_table_whose_name_was_taken_while_it_was_filled(own
         server.query("RENAME TABLE other TO t")
     with contextlib.closing(client), pytest.raises(QueryError, match="already exists"):
         client.receive()
-    assert metrics(server)['limit_fill{limit="shown_parts_bytes"}'] == 0
+    assert server.metrics()['limit_fill{limit="shown_parts_bytes"}'] == 0
 
 
 def apart(server, sql, database=None, **settings):

@@ -184,10 +184,6 @@ def figures(server, table):
     return {name: float(value) for name, value, _ in (line.split("\t") for line in server.query(f"SELECT * FROM system.{table}").splitlines())}
 
 
-def exported(server):
-    return {name: float(value) for name, value in re.findall(r"^ollystack_(\S+) (\S+)", server.console("/metrics")[1], re.M)}
-
-
 def test_a_part_that_is_written_anew_is_among_the_merges(own, tmp_path):
     hold = tmp_path / "hold"
     server = own(env=holding_merges(hold)).start()
@@ -201,7 +197,7 @@ def test_a_part_that_is_written_anew_is_among_the_merges(own, tmp_path):
             assert server.query(told) == "default\tt\t7\t7" + "\t1" * 7 + "\n"
             assert server.query("SHOW MERGES").startswith("t\tdefault\t")
             now = figures(server, "metrics")
-            assert (now["PartMutation"], now["Merge"], exported(server)["merges_running"]) == (1, 0, 1)
+            assert (now["PartMutation"], now["Merge"], server.metrics()["merges_running"]) == (1, 0, 1)
         deleted.result(60)
     assert server.query("SELECT count() FROM system.merges WHERE is_mutation") == "0\n"
 
@@ -246,7 +242,7 @@ def test_the_node_is_watched_as_clickhouse_is(own):
     server = own("--memory", "512MiB").start()
     with socket.create_connection(("127.0.0.1", server.port("clickhouse-native"))):
         until(lambda: figures(server, "metrics")["TCPConnection"] == 1, what="the connection")
-        assert exported(server)['listener_connections{listener="clickhouse-native"}'] == 1
+        assert server.metrics()['listener_connections{listener="clickhouse-native"}'] == 1
     until(lambda: figures(server, "metrics")["TCPConnection"] == 0, what="the end of the connection")
     assert figures(server, "metrics")["HTTPConnection"] >= 1
     server.query("CREATE TABLE t ENGINE = MergeTree PARTITION BY n % 2 ORDER BY n AS SELECT number AS n FROM numbers(100)")
@@ -260,7 +256,7 @@ def test_the_node_is_watched_as_clickhouse_is(own):
     assert reserve > 0 and server.query("SELECT path, keep_free_space FROM system.disks") == f"{server.data.resolve()}/\t{reserve:.0f}\n"
     settings = "SELECT value, changed FROM system.server_settings WHERE name IN ('path', 'max_server_memory_usage') ORDER BY name"
     assert server.query(settings) == f"{512 << 20}\t1\n{server.data.resolve()}/\t1\n"
-    assert exported(server)["rewrites_waiting"] == exported(server)['limit_fill{limit="rewrite_bytes"}'] == 0
+    assert server.metrics()["rewrites_waiting"] == server.metrics()['limit_fill{limit="rewrite_bytes"}'] == 0
 
 
 @pytest.mark.parametrize("table, sql", [("settings", "SELECT 1 SETTINGS {} = 'nothing of these'"),

@@ -39,6 +39,8 @@ pub struct Budget {
     wanted: AtomicU64,
     refusals: AtomicU64,
     parent: Option<Arc<Budget>>,
+    /// Bytes of the parent that it leaves to others.
+    leaves: u64,
     hooks: Hooks,
 }
 
@@ -96,7 +98,7 @@ impl Budget {
 
     fn new(name: &'static str, limit: u64, parent: Option<Arc<Budget>>) -> Budget {
         let (used, peak, wanted, refusals) = Default::default();
-        Budget { name, limit, used, peak, wanted, refusals, parent, hooks: Hooks::default() }
+        Budget { name, limit, used, peak, wanted, refusals, parent, leaves: 0, hooks: Hooks::default() }
     }
 
     /// Names what gives memory back when the process' budget is spent: others come before a cache. The first one counts.
@@ -139,6 +141,11 @@ impl Budget {
         Arc::new(Budget::new(name, limit, Some(Arc::clone(self))))
     }
 
+    /// All of this budget, for those who get nothing where less than `headroom` bytes of it would stay free.
+    pub fn leaving(self: &Arc<Self>, headroom: u64) -> Arc<Budget> {
+        Arc::new(Budget { leaves: headroom, ..Budget::new(self.name, self.limit, Some(Arc::clone(self))) })
+    }
+
     /// Bytes reserved now.
     pub fn used(&self) -> u64 {
         self.used.load(Ordering::Relaxed)
@@ -165,13 +172,16 @@ impl Budget {
     /// Takes `bytes` from this budget and all above it, or from none. Where the process' budget is spent, what is only
     /// cached goes first, then what was freed and is still counted.
     pub fn try_grow(&self, bytes: u64) -> Result<(), Exceeded> {
-        if bytes == 0 {
-            return Ok(());
-        }
-        let before = self.making_room(bytes, || self.take(bytes))?;
+        if bytes == 0 { Ok(()) } else { self.grow_within(bytes, self.limit) }
+    }
+
+    /// The same, where this budget counts as spent at `limit`.
+    fn grow_within(&self, bytes: u64, limit: u64) -> Result<(), Exceeded> {
+        let take = || self.used.try_update(Ordering::Relaxed, Ordering::Relaxed, |used| with(used, bytes, limit));
+        let before = self.making_room(bytes, limit, take)?;
         self.wanted.fetch_max(before + bytes, Ordering::Relaxed);
-        if let Some(parent) = &self.parent
-            && let Err(e) = parent.try_grow(bytes)
+        if let Some((parent, limit)) = self.above()
+            && let Err(e) = parent.grow_within(bytes, limit)
         {
             self.used.fetch_sub(bytes, Ordering::Relaxed);
             return Err(e);
@@ -182,48 +192,41 @@ impl Budget {
 
     /// Whether [`Budget::try_grow`] would give `bytes` now. Room is made in the same way, but nothing is taken or counted.
     pub fn has_room(&self, bytes: u64) -> bool {
+        bytes == 0 || self.has_room_within(bytes, self.limit)
+    }
+
+    fn has_room_within(&self, bytes: u64, limit: u64) -> bool {
         let look = || {
             let used = self.used();
-            self.with(used, bytes).map(|_| used).ok_or_else(|| self.exceeded(used, bytes))
+            with(used, bytes, limit).map(|_| used).ok_or(used)
         };
-        bytes == 0 || self.making_room(bytes, look).is_ok() && self.parent.as_ref().is_none_or(|p| p.has_room(bytes))
+        self.making_room(bytes, limit, look).is_ok()
+            && self.above().is_none_or(|(parent, limit)| parent.has_room_within(bytes, limit))
     }
 
-    /// What `ask` for `bytes` comes to, asked again after each way to get memory back.
-    fn making_room(&self, bytes: u64, ask: impl Fn() -> Result<u64, Exceeded>) -> Result<u64, Exceeded> {
+    /// The parent, and up to where this budget may fill it.
+    fn above(&self) -> Option<(&Budget, u64)> {
+        self.parent.as_deref().map(|parent| (parent, parent.limit.saturating_sub(self.leaves)))
+    }
+
+    /// What `ask` for `bytes` comes to, asked again after each way to get memory back. Either of its answers is what was used before.
+    fn making_room(&self, bytes: u64, limit: u64, ask: impl Fn() -> Result<u64, u64>) -> Result<u64, Exceeded> {
         self.audit_before(bytes);
         let mut answer = ask();
-        if let (Err(e), Some(reclaim)) = (&answer, self.hooks.reclaim.get())
-            && bytes <= self.limit
-        {
-            reclaim(bytes.saturating_sub(self.limit.saturating_sub(e.used)));
-            answer = ask();
+        if bytes <= limit {
+            if let (Err(used), Some(reclaim)) = (answer, self.hooks.reclaim.get()) {
+                reclaim(used.saturating_add(bytes) - limit);
+                answer = ask();
+            }
+            if let (Err(_), Some(audit)) = (answer, self.hooks.audit.get()) {
+                audit(Audited::Short);
+                answer = ask();
+            }
+            if answer.is_err() {
+                self.refusals.fetch_add(1, Ordering::Relaxed);
+            }
         }
-        if let (Err(_), Some(audit)) = (&answer, self.hooks.audit.get())
-            && bytes <= self.limit
-        {
-            audit(Audited::Short);
-            answer = ask();
-        }
-        if answer.is_err() && bytes <= self.limit {
-            self.refusals.fetch_add(1, Ordering::Relaxed);
-        }
-        answer
-    }
-
-    /// Takes from this budget alone; what was taken before.
-    fn take(&self, bytes: u64) -> Result<u64, Exceeded> {
-        let taken = self.used.try_update(Ordering::Relaxed, Ordering::Relaxed, |used| self.with(used, bytes));
-        taken.map_err(|used| self.exceeded(used, bytes))
-    }
-
-    /// The sum, where it is within the limit.
-    fn with(&self, used: u64, bytes: u64) -> Option<u64> {
-        used.checked_add(bytes).filter(|new| *new <= self.limit)
-    }
-
-    fn exceeded(&self, used: u64, requested: u64) -> Exceeded {
-        Exceeded { budget: self.name, requested, used, limit: self.limit }
+        answer.map_err(|used| Exceeded { budget: self.name, requested: bytes, used, limit })
     }
 
     /// Takes `bytes`, whatever the limits say: they are in use already.
@@ -254,6 +257,11 @@ impl Budget {
         self.try_grow(bytes)?;
         Ok(Reservation { budget: Arc::clone(self), bytes })
     }
+}
+
+/// The sum, where it is within the limit.
+fn with(used: u64, bytes: u64, limit: u64) -> Option<u64> {
+    used.checked_add(bytes).filter(|new| *new <= limit)
 }
 
 /// Bytes held of a budget.
@@ -329,6 +337,21 @@ mod tests {
     }
 
     #[test]
+    fn headroom_is_left_whoever_has_the_rest() {
+        let root = Budget::root(100);
+        let query = root.leaving(10).child("query", 100);
+        let others = root.reserve(50).unwrap();
+        assert!(query.has_room(40) && !query.has_room(41));
+        let refused = query.reserve(41).unwrap_err();
+        assert_eq!((refused.budget, refused.used, refused.limit, root.refusals()), (PROCESS, 50, 90, 1));
+        assert_eq!(crate::Error::from(refused).class, crate::Class::Retry);
+        assert_eq!(crate::Error::from(query.reserve(91).unwrap_err()).class, crate::Class::Reject, "it never fits");
+        let held = (query.reserve(40).unwrap(), root.reserve(10).unwrap());
+        drop((others, held));
+        assert_eq!((root.used(), query.used()), (0, 0));
+    }
+
+    #[test]
     fn a_cache_gives_way_when_the_root_is_spent() {
         let root = Budget::root(100);
         let cache = root.child("cache", 60);
@@ -351,6 +374,8 @@ mod tests {
         assert_eq!(work.reserve(30).unwrap_err().budget, "work");
         assert_eq!(root.reserve(101).unwrap_err().budget, "total");
         assert_eq!(cache.used(), 30);
+        assert!(root.leaving(20).has_room(5));
+        assert_eq!(cache.used(), 5, "for the headroom too");
         drop(held);
     }
 

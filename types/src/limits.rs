@@ -36,6 +36,8 @@ limits! {
     MEMTABLE_PERCENT = 25, "percent";
     /// Share of the budget that is set aside for flushes to work with, in percent.
     FLUSH_PERCENT = 12, "percent";
+    /// Share of the budget that queries leave free for writes, in percent.
+    WRITE_HEADROOM_PERCENT = 6, "percent";
     /// Share of the budget that one merge may take, in percent.
     MERGE_PERCENT = 20, "percent";
     /// Share of the budget that answers may hold while their clients take nothing and memory is short, in percent.
@@ -68,6 +70,8 @@ limits! {
     OPEN_PART_FILES = 65_536, "files";
     /// Queries running at once.
     RUNNING_QUERIES = 100, "queries";
+    /// Those of them that may wait for clients which take nothing, while others are refused a place.
+    STALLED_QUERIES = 50, "queries";
     /// Long evaluations of functions that run beside the threads of the query runtime, for other queries to have those.
     LONG_EVALUATIONS = 8, "evaluations";
     /// Evaluations that keep a thread while they sleep or wait for their turn; further ones go on where they are.
@@ -118,6 +122,11 @@ pub mod seen {
         ($($name:ident)*) => { $(pub static $name: Most = Most(AtomicU64::new(0));)* };
     }
     marks!(ENTRY_BYTES ROW_BYTES ATTRIBUTE_KEY_BYTES MAP_SUBCOLUMNS INSERT_PARTITIONS SQL_DEPTH SQL_BYTES QUERY_SPILL_BYTES MERGE_BYTES);
+}
+
+/// Bytes of [`WRITE_HEADROOM_PERCENT`] in a budget of `total`.
+pub fn write_headroom(total: u64) -> u64 {
+    total / 100 * WRITE_HEADROOM_PERCENT
 }
 
 /// Whether a tenant gets one more of `limit` places, of which all tenants have `taken` and it has `own`. A tenant that is alone may

@@ -14,7 +14,7 @@ use hyper::Response;
 use hyper::body::Frame;
 use olly_query::engine::{RowStream, Used};
 use olly_types::budget::Reservation;
-use olly_types::{Error, Result};
+use olly_types::{Code, Error, Result};
 use std::io;
 use std::pin::Pin;
 use std::sync::Arc;
@@ -84,9 +84,12 @@ fn writer_for(rows: &RowStream, name: Option<String>, q: &Running) -> Result<(&'
     Ok((found, format::writer(found.name, &rows.header, &options)?))
 }
 
-/// The error of an encoder that finds no memory, with the way out.
-fn lower_level(e: Error, level: u32) -> Error {
-    Error { message: format!("{} at http_zlib_compression_level {level}: ask for a lower one", e.message), ..e }
+/// The error of an encoder, with the way out where it has found no memory.
+fn lower_level(mut e: Error, level: u32) -> Error {
+    if e.code == Code::MemoryLimitExceeded {
+        e.message += &format!(" at http_zlib_compression_level {level}: ask for a lower one");
+    }
+    e
 }
 
 /// The answer with a query's rows. Its status waits for the first block.
@@ -100,7 +103,7 @@ pub(super) async fn rows(
     let (counters, memory, beside) = (Arc::clone(&rows.counters), Arc::clone(rows.memory()), rows.memory_beside());
     let encoder = Encoder::new(answer.frames, answer.encoding, answer.level, &beside);
     let encoder = encoder.map_err(|e| lower_level(e, answer.level)).inspect_err(|e| rows.fail(e))?;
-    q.wire.carries(q.service.stalls.watch(vec![Arc::clone(&memory), Arc::clone(&beside)]));
+    q.wire.carries(q.service.stalls.watch(vec![Arc::clone(&memory), Arc::clone(&beside)], rows.place()));
     let (service, started, progress, wire) = (Arc::clone(&q.service), q.started, q.progress, Arc::clone(&q.wire));
     let told = || summary(&counters, service.backend.nanos_since(started), memory.peak());
     let first = telling(rows.next(), progress, &wire, || Some(told())).await?;
@@ -127,12 +130,13 @@ pub(super) async fn rows(
         |early: &Piece| early.bytes.len() < FIRST_BLOCK_BYTES && counters.read_rows.load(Relaxed) < first_rows;
     // Of a format that has no text before its end (Null), status and summary are final.
     while early.bytes.len() < held_back || !pump.has_text || is_first(&early) {
+        let had_text = pump.has_text;
         match telling(pump.step(), progress, &wire, || Some(told())).await {
             Ok(Some(piece)) => {
                 early.held.grow(piece.held.bytes()).map_err(Error::from).inspect_err(|e| pump.rows.fail(e))?;
                 early.bytes.extend_from_slice(&piece.bytes);
-                // No socket makes it wait here, and the thread has other connections.
-                if pump.has_text && !pump.ended {
+                // No socket makes it wait here, and the thread has other connections. An answer of one piece is spared that.
+                if had_text && !pump.ended {
                     tokio::task::yield_now().await;
                 }
             }

@@ -465,7 +465,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let counters = Arc::clone(&rows.counters);
         let mut events = Events::new(revision, false, &service.backend.facts().host_name);
         let memory = Arc::clone(rows.memory());
-        self.answer = Some(service.stalls.watch(vec![Arc::clone(&memory)]));
+        self.answer = Some(service.stalls.watch(vec![Arc::clone(&memory)], rows.place()));
         let (mut total, mut blocks) = (0u64, 0u64);
         let delay = rows.settings.u64_or("interactive_delay", PROGRESS.as_micros() as u64)?;
         let delay = Duration::from_micros(delay).clamp(LEAST_PROGRESS, MOST_PROGRESS);

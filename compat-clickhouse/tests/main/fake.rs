@@ -109,6 +109,9 @@ pub fn numbers(n: u64) -> Block {
 
 #[async_trait]
 impl Backend for Fake {
+    fn refused_places(&self) -> u64 {
+        0
+    }
     async fn execute(&self, session: &Arc<Session>, query: QueryText) -> Result<Execution> {
         self.seen.lock().unwrap().push(query.clone());
         let mut settings = session.settings();

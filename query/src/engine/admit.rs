@@ -5,6 +5,7 @@
 use super::api::Finish;
 use super::caller::Link;
 use super::execute::{context_of, formats_of};
+use super::process::Purpose;
 use super::setting_clauses::apply_settings;
 use super::{Phase, ProcessInfo, QueryGuard, QueryRecord, QueryText, Session, Settings, Shared};
 use crate::ddl::table_settings::take_those_of_queries;
@@ -56,10 +57,12 @@ pub(super) fn admit(shared: &Arc<Shared>, session: &Session, query: &QueryText, 
     let statement = read(shared, query, &parameters, &mut settings, &mut record);
     record.settings = settings.changed().map(|(name, value)| (name.to_string(), value.to_string())).collect();
     let entered = statement.and_then(|statement| {
-        let context = context(shared, session, &settings, &record, uptime)?;
+        let purpose = Purpose::of(&statement.kind);
+        query.counters.awaits_rows.store(purpose == Purpose::BringsRows, Ordering::Release);
+        let context = context(shared, session, &settings, (&record, purpose), uptime)?;
         caller.tell(Effect::of_kind(&statement.kind), &context.cancel);
         let guard = enter(shared, &statement.kind, &settings, (&record, &context), uptime)?;
-        Ok((statement, context, guard))
+        Ok((statement, context, Arc::new(guard)))
     });
     match entered {
         Ok((statement, context, guard)) => {
@@ -116,9 +119,6 @@ fn read(
             return Err(Error::new(Code::UnknownDatabase, format!("Database {database} does not exist")));
         }
     }
-    let awaits_rows =
-        matches!(&statement.kind, StatementKind::Insert(i) if !matches!(i.source, ast::InsertSource::Query(_)));
-    query.counters.awaits_rows.store(awaits_rows, Ordering::Release);
     Ok(statement)
 }
 
@@ -127,7 +127,7 @@ fn context(
     shared: &Shared,
     session: &Session,
     settings: &Settings,
-    record: &QueryRecord,
+    (record, purpose): (&QueryRecord, Purpose),
     uptime: i64,
 ) -> Result<EvalContext> {
     let (time_zone, formats) = formats_of(shared, settings, record.started)?;
@@ -142,6 +142,7 @@ fn context(
         None => shared.budget.limit() / 2,
         Some(n) => n.min(shared.budget.limit()),
     };
+    let budget = if purpose.is_urgent() { &shared.whole_budget } else { &shared.budget };
     let initial = record.client.initial.as_ref();
     Ok(EvalContext {
         time_zone,
@@ -152,7 +153,7 @@ fn context(
         client: Arc::new(record.client.clone()),
         initial_query_id: initial.map_or(Arc::clone(&record.query_id), |(_, id)| id.as_str().into()),
         cancel,
-        memory: shared.budget.child("for query", limit),
+        memory: budget.child("for query", limit),
         ..context_of(shared, session, record.started)
     })
 }
@@ -168,7 +169,7 @@ fn enter(
     let info = ProcessInfo {
         record: record.clone(),
         effect: Effect::of_kind(kind),
-        about_queries: super::process::is_about_queries(kind),
+        purpose: Purpose::of(kind),
         uptime,
         cancel: context.cancel.clone(),
         memory: Arc::clone(&context.memory),

@@ -11,8 +11,8 @@ use olly_types::schema::{TableRef, TableSchema};
 use olly_types::{Error, Result, Type, UnixNanos};
 use std::collections::BTreeSet;
 use std::ops::Range;
-use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use std::sync::{Arc, Weak};
 
 /// A query as a client sent it.
 #[derive(Clone, Debug, Default)]
@@ -147,6 +147,10 @@ impl RowStream {
     /// limit does not depend on how its client takes it.
     pub fn memory_beside(&self) -> Arc<Budget> {
         self.finish.as_ref().map_or(&self.memory, |finish| &finish.shared.budget).child("for an answer", u64::MAX)
+    }
+    /// The query's place in the process list, until its last row is made.
+    pub fn place(&self) -> Weak<QueryGuard> {
+        self.finish.as_ref().map_or_else(Weak::new, |finish| Arc::downgrade(&finish.guard))
     }
     /// The next block of at least one row, or None at the end.
     pub async fn next(&mut self) -> Result<Option<Block>> {
@@ -411,8 +415,10 @@ pub struct Shared {
     pub proposer: Arc<dyn olly_types::port::Proposer>,
     pub snapshots: Arc<dyn olly_types::port::SnapshotSource>,
     pub clock: Arc<dyn olly_types::port::Clock>,
-    /// Budget from which each query's is made.
+    /// The node's, [leaving](Budget::leaving) the headroom of writes: for queries, and for what they leave behind.
     pub budget: Arc<Budget>,
+    /// All of the node's: for rows that are sent, and for who would end the queries that have the rest.
+    pub whole_budget: Arc<Budget>,
     /// Its [`super::session::share`].
     pub sessions: Arc<Budget>,
     pub processes: Arc<ProcessList>,
@@ -497,7 +503,8 @@ pub(crate) struct Finish {
     pub memory: Arc<Budget>,
     pub shared: Arc<Shared>,
     pub cancel: CancelToken,
-    pub guard: QueryGuard,
+    /// Its only owner.
+    pub guard: Arc<QueryGuard>,
 }
 
 impl Finish {
@@ -527,7 +534,6 @@ impl Finish {
 impl Drop for Finish {
     fn drop(&mut self) {
         self.write(Some(self.cancel.cause()));
-        let _ = &self.guard;
     }
 }
 

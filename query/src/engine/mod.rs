@@ -35,7 +35,7 @@ pub use disk::{Disk, Space};
 pub(crate) use explain::explain_text;
 pub use mutations::{Mutation, Mutations};
 pub use parts::{Came, Copied, ShownPart, ShownParts, default_codec, partition_id, partition_id_of, time_column};
-pub use process::{Phase, ProcessInfo, ProcessList, QueryCounters, QueryGuard};
+pub use process::{Phase, ProcessInfo, ProcessList, Purpose, QueryCounters, QueryGuard};
 pub use row_writer::{Gather, RowResult, RowWriter, Writers};
 pub use session::Session;
 pub use settings::Settings;

@@ -2,7 +2,8 @@
 
 use crate::expr::{CancelToken, LOOK};
 use crate::sql::Effect;
-use crate::sql::ast::{Show, StatementKind, TableName};
+use crate::sql::ast::{InsertSource, Show, StatementKind, TableName};
+use crate::sql::rewrite::first_table;
 use olly_types::budget::Budget;
 use olly_types::{Code, Error, Result, TenantId, limits};
 use parking_lot::Mutex;
@@ -142,8 +143,7 @@ pub struct ProcessInfo {
     /// What the log would have of it if it ended now, and had taken no time.
     pub record: super::QueryRecord,
     pub effect: Effect,
-    /// It shows or ends running queries.
-    pub about_queries: bool,
+    pub purpose: Purpose,
     /// The clock's uptime when it began, in nanoseconds.
     pub uptime: i64,
     pub cancel: CancelToken,
@@ -162,21 +162,40 @@ impl ProcessInfo {
 pub struct ProcessList {
     running: Mutex<HashMap<u64, ProcessInfo>>,
     next: AtomicU64,
+    refusals: AtomicU64,
     /// Held by the one query that begins anew.
     turn: Arc<tokio::sync::Mutex<()>>,
 }
 
-/// For who would see or end the queries that take all others: of each tenant.
+/// Places beyond the limit, for each tenant and each urgent [`Purpose`].
 const SPARE_PLACES: usize = 10;
 
-/// Whether a statement shows or ends running queries.
-pub(super) fn is_about_queries(statement: &StatementKind) -> bool {
-    let is_list =
-        |t: &TableName| t.name.value == "processes" && t.database.as_ref().is_some_and(|db| db.value == "system");
-    match statement {
-        StatementKind::Query(query) => crate::sql::rewrite::first_table(query).is_some_and(is_list),
-        StatementKind::Show(show) => matches!(**show, Show::Processlist),
-        other => matches!(other, StatementKind::Kill(_)),
+/// What a statement is for, where queries take all places and all memory.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    /// An INSERT of rows that its client sends, and may have no room to keep.
+    BringsRows,
+    /// It shows or ends running queries.
+    Oversees,
+    Other,
+}
+
+impl Purpose {
+    pub(super) fn of(statement: &StatementKind) -> Purpose {
+        let is_list =
+            |t: &TableName| t.name.value == "processes" && t.database.as_ref().is_some_and(|db| db.value == "system");
+        match statement {
+            StatementKind::Insert(insert) if !matches!(insert.source, InsertSource::Query(_)) => Purpose::BringsRows,
+            StatementKind::Query(query) if first_table(query).is_some_and(is_list) => Purpose::Oversees,
+            StatementKind::Show(show) if matches!(**show, Show::Processlist) => Purpose::Oversees,
+            StatementKind::Kill(_) => Purpose::Oversees,
+            _ => Purpose::Other,
+        }
+    }
+
+    /// Whether it has spare places, and the headroom of writes.
+    pub(super) fn is_urgent(self) -> bool {
+        self != Purpose::Other
     }
 }
 
@@ -187,13 +206,15 @@ impl ProcessList {
         let mut running = self.running.lock();
         let own = || running.values().filter(|p| p.record.tenant == *tenant);
         let has_place = limits::has_place(limits::RUNNING_QUERIES, running.len(), || own().count())
-            || info.about_queries && own().filter(|p| p.about_queries).count() < SPARE_PLACES;
+            || info.purpose.is_urgent() && own().filter(|p| p.purpose == info.purpose).count() < SPARE_PLACES;
         if !has_place {
+            self.refusals.fetch_add(1, Ordering::Relaxed);
             let text = format!("Too many simultaneous queries. Maximum: {}", limits::RUNNING_QUERIES);
             return Err(Error::retry(Code::TooManySimultaneousQueries, text));
         }
         let most = settings.iter().find(|(name, _)| name == "max_concurrent_queries_for_user");
-        if let Some(most) = most.and_then(|(_, n)| n.parse::<usize>().ok()).filter(|n| *n > 0 && !info.about_queries) {
+        let most = most.and_then(|(_, n)| n.parse::<usize>().ok());
+        if let Some(most) = most.filter(|n| *n > 0 && info.purpose != Purpose::Oversees) {
             // The query of this id is either replaced, or the reason to refuse.
             let others = own().filter(|p| p.record.user == *user && p.record.query_id != *query_id).count();
             if others >= most {
@@ -251,6 +272,10 @@ impl ProcessList {
     /// Waits for the turn to begin anew; the next has it when the answer is dropped.
     pub(super) async fn turn(&self) -> tokio::sync::OwnedMutexGuard<()> {
         Arc::clone(&self.turn).lock_owned().await
+    }
+    /// How many statements have found all places taken since the start.
+    pub fn refusals(&self) -> u64 {
+        self.refusals.load(Ordering::Relaxed)
     }
     /// Number of running queries of all tenants.
     pub fn len(&self) -> usize {

@@ -158,12 +158,14 @@ fn flushes(inner: &Inner, options: &ShardOptions, now: i64, held: LogHeld) -> Ve
     }
     // Memory: from half of the limit on the largest memtable is closed, but only while no more is closed than is being
     // filled, so that there is room for what comes during the flush and the parts do not become smaller than they must.
+    // So it is from half of the headroom of writes on: where queries keep all the rest, only a flush gives that back.
     let (used, limit) = (options.memtables.used(), options.memtables.limit());
+    let (headroom_used, headroom) = options.write_headroom();
     let flushing = inner.jobs.iter().any(|j| matches!(j.kind, JobKind::Flush { .. }));
     let closed: u64 = inner.tables.values().map(Table::frozen_weight).sum();
     let filling: u64 = open.iter().map(|(_, t)| t.active.weight).sum();
     if wanted.is_empty()
-        && used * 2 > limit
+        && (used * 2 > limit || headroom_used * 2 > headroom)
         && closed <= filling
         && let Some((id, t)) = open.iter().max_by_key(|(_, t)| t.active.weight)
         && (t.active.weight >= limit / WORTH_A_FLUSH || (used * 5 > limit * 4 && !flushing))

@@ -132,6 +132,13 @@ impl ShardOptions {
         }
     }
 
+    /// Bytes that are taken of what queries leave to writes, and all of that. The cache takes none, for it gives way.
+    pub fn write_headroom(&self) -> (u64, u64) {
+        let (kept, total) = (self.budget.used().saturating_sub(self.cache.bytes()), self.budget.limit());
+        let headroom = limits::write_headroom(total);
+        (headroom.saturating_sub(total.saturating_sub(kept)), headroom)
+    }
+
     /// Opens a part with the node's cache, and among its open files.
     pub(super) fn open_part(&self, disk: &Arc<dyn Disk>, dir: &str, id: PartId) -> crate::Result<Arc<PartReader>> {
         PartReader::open(disk, dir, id, &self.cache, &self.files)

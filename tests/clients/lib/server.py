@@ -108,6 +108,10 @@ class Server:
         finally:
             connection.close()
 
+    def metrics(self):
+        """The figures of /metrics by their names and labels, without `ollystack_`."""
+        return {name: float(value) for name, value in re.findall(r"^ollystack_(\S+) (\S+)", self.console("/metrics")[1], re.M)}
+
     def stop(self, limit=60):
         """SIGTERM, then the exit code."""
         self.process.send_signal(signal.SIGTERM)

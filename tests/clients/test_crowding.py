@@ -1,0 +1,105 @@
+"""Readers that take all memory, all places of queries or the listeners' threads: writes and probes go on."""
+import contextlib
+import itertools
+import socket
+
+import pytest
+from clickhouse_driver import Client
+
+from lib.load import logs
+from lib.server import QueryError
+from lib.wait import until
+from test_connections import connect, post_otlp
+
+LISTENERS = ["clickhouse-http", "clickhouse-native"]
+WIDE = "SELECT repeat('x', 1000), number FROM system.numbers"
+SMALL = "SELECT toString(sipHash128(number)) FROM system.numbers SETTINGS max_block_size = 1000, max_threads = 1"
+
+
+def unread(server, listener, stack, sql):
+    """Asks for an answer without end, of which it takes the first piece at most."""
+    if listener == "clickhouse-http":
+        sock = stack.enter_context(connect(server, listener, f"POST / HTTP/1.1\r\nHost: x\r\nContent-Length: {len(sql)}\r\n\r\n{sql}".encode()))
+        sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
+        return
+    client = Client("127.0.0.1", server.port(listener))
+    stack.callback(client.disconnect)
+    client.execute_iter(sql)
+
+
+def fill(server, limit):
+    return server.metrics()[f'limit_fill{{limit="{limit}"}}']
+
+
+def cut_off(server):
+    return server.metrics()["stalled_clients_cut_total"]
+
+
+def code_of(server, sql, **settings):
+    """0 where it is answered."""
+    try:
+        server.query(sql, **settings)
+    except QueryError as e:
+        return e.code
+    return 0
+
+
+@pytest.mark.parametrize("listener", LISTENERS)
+def test_clients_that_do_not_read_keep_no_write_out(own, listener):
+    server = own("--memory", "256MiB").start()
+    with contextlib.ExitStack() as stack:
+        unread(server, listener, stack, WIDE)
+        until(lambda: fill(server, "stalled_percent") > 0, what="a client that has stalled")
+        assert cut_off(server) == 0, "while there is memory"
+        for _ in range(90):
+            unread(server, listener, stack, WIDE)
+        large = logs(1, 40_000)
+        until(lambda: post_otlp(server, large)[0] == 200, what="a large write")
+        until(lambda: cut_off(server) > 0, what="a client that is cut off")
+    assert "a client is cut off" in server.tail(1000)
+
+
+@pytest.mark.parametrize("listener", LISTENERS)
+def test_clients_that_do_not_read_give_half_of_the_places_back(own, listener):
+    server = own("--memory", "8GiB").start()
+    server.query("CREATE TABLE t (a UInt8) ENGINE = MergeTree ORDER BY a")
+    with contextlib.ExitStack() as stack:
+        for _ in range(100):
+            unread(server, listener, stack, SMALL)
+        until(lambda: fill(server, "running_queries") == fill(server, "stalled_queries") == 1, 120, "all places taken")
+        server.query("INSERT INTO t VALUES (1)")
+        assert cut_off(server) == 0, "while nobody is refused"
+        assert code_of(server, "INSERT INTO t SELECT 2") == 202
+        until(lambda: code_of(server, "SELECT 2") == 0, what="a place")
+        assert 0 < cut_off(server) <= 50
+        assert server.query("SELECT * FROM t") == "1\n"
+
+
+def test_what_readers_keep_leaves_room_to_writes(own):
+    """The rows of temporary tables stay, and nobody can take them. What is written meanwhile is several times the headroom."""
+    server, names = own("--memory", "256MiB").start(), itertools.count()
+    server.query("CREATE TABLE t (a UInt8) ENGINE = MergeTree ORDER BY a")
+    for rows in (8000, 1000, 100):
+        sql = f"CREATE TEMPORARY TABLE kept_{{}} AS SELECT randomString(1000) FROM numbers({rows})"
+        while not (code := code_of(server, sql.format(next(names)), session_id="greedy", session_timeout=600)):
+            pass
+        assert code == 241
+    for number in range(100):
+        request = logs(number, 2000)
+        until(lambda: post_otlp(server, request)[0] == 200, what=f"write {number}")
+        until(lambda: code_of(server, "INSERT INTO t VALUES (1)") == 0, what=f"INSERT {number}")
+    assert server.query("SELECT count() FROM otel_logs") == "200000\n"
+    assert server.peak_mib() < 256 * 12 // 10
+
+
+def test_answers_that_are_held_back_leave_the_threads_to_probes(own):
+    """They have no end, and are packed so well that they stay held back."""
+    server = own().start()
+    sql = "SELECT repeat('x', 100000) FROM system.numbers"
+    request = f"POST /?wait_end_of_query=1&enable_http_compression=1 HTTP/1.1\r\nHost: x\r\nAccept-Encoding: zstd\r\nContent-Length: {len(sql)}\r\n\r\n{sql}"
+    with contextlib.ExitStack() as stack:
+        for _ in range(30):
+            stack.enter_context(connect(server, "clickhouse-http", request.encode()))
+        until(lambda: fill(server, "running_queries") == 0.3, what="thirty answers")
+        for _ in range(10):
+            assert server.console("/health")[0] == 200
