@@ -188,6 +188,10 @@ impl QueryEnv {
             None => Arc::clone(self),
         }
     }
+    /// The same query for work whose limits are its own: nothing is counted yet.
+    pub(crate) fn counted_apart(&self) -> Arc<QueryEnv> {
+        Arc::new(QueryEnv { counters: Arc::default(), ..self.as_seen() })
+    }
     /// The same query with `max_threads` 1.
     pub fn on_one_thread(&self) -> Result<QueryEnv> {
         let mut env = self.as_seen();

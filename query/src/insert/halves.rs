@@ -14,36 +14,41 @@ pub(super) struct Sifted {
     pub error: Error,
 }
 
-/// None where `compute` takes all `rows` at once. Behind that it is called as long as the search `goes_on`; long stretches come first,
-/// so that few good rows are left among those that there was no try for.
+/// Of `rows` that have failed together with `error`. Some are given to `compute` as long as the search `goes_on`; long stretches come
+/// first, so that few good rows are left among those that there was no try for.
 ///
 /// # Errors
-/// Those of `compute` that [are no fault of rows](Error::is_cut_short).
+/// That one, or one of `compute`, where it [is no fault of rows](Error::is_cut_short).
 pub(super) fn sifted(
     rows: usize,
+    error: Error,
     mut goes_on: impl FnMut() -> bool,
     mut compute: impl FnMut(&Range<usize>) -> Result<()>,
-) -> Result<Option<Sifted>> {
-    let (mut good, mut first) = (BooleanBufferBuilder::new(rows), None::<(usize, Error)>);
+) -> Result<Sifted> {
+    if error.is_cut_short() {
+        return Err(error);
+    }
+    let halves = |some: Range<usize>| {
+        let middle = some.start.midpoint(some.end);
+        (some.len() > 1).then_some([some.start..middle, middle..some.end]).into_iter().flatten()
+    };
+    let (mut good, mut first) = (BooleanBufferBuilder::new(rows), (rows, error));
     good.append_n(rows, false);
-    let mut open = VecDeque::from_iter(Some(0..rows));
-    while let Some(some) = open.pop_front().filter(|_| first.is_none() || goes_on()) {
+    let mut open = VecDeque::from_iter(halves(0..rows));
+    while let Some(some) = open.pop_front().filter(|_| goes_on()) {
         match compute(&some) {
             Ok(()) => some.for_each(|row| good.set_bit(row, true)),
             Err(e) if e.is_cut_short() => return Err(e),
             Err(e) => {
                 // That of a part of the stretch that failed first, or of one before it.
-                if first.as_ref().is_none_or(|(end, _)| some.end <= *end) {
-                    first = Some((some.end, e));
+                if some.end <= first.0 {
+                    first = (some.end, e);
                 }
-                if some.len() > 1 {
-                    let middle = some.start.midpoint(some.end);
-                    open.extend([some.start..middle, middle..some.end]);
-                }
+                open.extend(halves(some));
             }
         }
     }
-    Ok(first.map(|(_, error)| Sifted { good: good.finish(), error }))
+    Ok(Sifted { good: good.finish(), error: first.1 })
 }
 
 #[cfg(test)]
@@ -58,7 +63,8 @@ mod tests {
             None => Ok(()),
         };
         let mut later = 1..tries;
-        let Sifted { good, error } = sifted(rows, || later.next().is_some(), compute).unwrap()?;
+        let Sifted { good, error } =
+            sifted(rows, compute(&(0..rows)).err()?, || later.next().is_some(), compute).unwrap();
         Some(((0..rows).filter(|row| !good.value(*row)).collect(), error.message))
     }
 

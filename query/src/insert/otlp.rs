@@ -48,7 +48,7 @@ impl InsertPipeline for Engine {
         if !is_altered && !are_followed(&*shared.catalog, &done.blocks) {
             return Ok(done);
         }
-        let memory = shared.budget.child("for columns and views of OTLP", shared.budget.limit() / 2);
+        let memory = shared.whole_budget.child("for columns and views of OTLP", shared.budget.limit() / 2);
         let env = server_env(&shared, tenant, Default::default(), memory)?;
         // Nobody else could end a view that does not end: the request is in no list.
         let _ending = Ending(Arc::clone(&env));
@@ -78,13 +78,25 @@ fn followed(env: &Arc<QueryEnv>, done: Completed, derive: Derive) -> Result<Comp
     let (mut blocks, mut refusal, tries) = (Vec::with_capacity(given.len()), None, Cell::new(0));
     for mut block in given {
         while let Some(first) = block.sections.first() {
-            let Sifted { good, error } = match with_views_or_sifted(env, &block, derive, &tries)? {
+            let error = match with_views(&env.counted_apart(), block.clone()) {
                 Ok(whole) => {
                     blocks.push(whole);
                     break;
                 }
-                Err(sifted) => sifted,
+                Err(error) => error,
             };
+            let rows = first.batch.rows;
+            let of_some = |some: &Range<usize>| {
+                env.cancel.check()?;
+                let own = env.counted_apart();
+                let made = with_views(
+                    &own,
+                    only(&own, &block, BooleanBuffer::collect_bool(rows, |row| some.contains(&row)), derive)?,
+                );
+                tries.update(|n| n + 1 + own.counters.read_rows.load(Relaxed) / ROWS_OF_A_TRY);
+                made.map(drop)
+            };
+            let Sifted { good, error } = sifted(rows, error, || tries.get() < TRIES_OF_VIEWS, of_some)?;
             // Rows that fail only together, as those of too many partitions, go together.
             let left = Some(good.count_set_bits()).filter(|left| *left < good.len()).unwrap_or(0);
             let table = env.shared.catalog.table_by_id(first.table).map_or_else(Arc::default, |t| Arc::clone(&t.name));
@@ -107,37 +119,10 @@ fn followed(env: &Arc<QueryEnv>, done: Completed, derive: Derive) -> Result<Comp
     }
 }
 
-/// A block with the rows of its views; or, where one fails, which rows of its first section are good. `tries` counts the search.
-fn with_views_or_sifted(
-    env: &Arc<QueryEnv>,
-    block: &WriteBlock,
-    derive: Derive,
-    tries: &Cell<u64>,
-) -> Result<std::result::Result<WriteBlock, Sifted>> {
-    let (rows, reads) = (block.sections.first().map_or(0, |first| first.batch.rows), env.counters.reads());
-    let with_views = |mut block: WriteBlock| {
-        let answered = settle_trace_times(&*env.shared.catalog, &mut block);
-        with_rows_of_views(env, block, &Followers::but_for(answered))
-    };
-    let error = match with_views(block.clone()) {
-        Ok(whole) => return Ok(Ok(whole)),
-        Err(e) => e,
-    };
-    let of_some = |some: &Range<usize>| {
-        if some.len() == rows {
-            return Err(error.clone());
-        }
-        env.cancel.check()?;
-        // The limits of a view are those of each try.
-        env.counters.reset_reads(reads);
-        let before = env.counters.read_rows.load(Relaxed);
-        let made = with_views(only(env, block, BooleanBuffer::collect_bool(rows, |row| some.contains(&row)), derive)?);
-        tries.update(|n| n + 1 + env.counters.read_rows.load(Relaxed).saturating_sub(before) / ROWS_OF_A_TRY);
-        made.map(drop)
-    };
-    let found = sifted(rows, || tries.get() < TRIES_OF_VIEWS, of_some)?;
-    env.counters.reset_reads(reads);
-    found.map(Err).ok_or(error)
+/// A block with the rows of its views.
+fn with_views(env: &Arc<QueryEnv>, mut block: WriteBlock) -> Result<WriteBlock> {
+    let answered = settle_trace_times(&*env.shared.catalog, &mut block);
+    with_rows_of_views(env, block, &Followers::but_for(answered))
 }
 
 /// A block with some rows of its first section, and what is made of these in the place of a second.
@@ -314,7 +299,8 @@ fn take_failing(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, batch: &mut Batch
     if compute(&(0..0)).is_err() {
         return Ok(None);
     }
-    let Ok(Some(Sifted { good, error })) = sifted(batch.rows, || true, compute) else {
+    let found = compute(&(0..batch.rows)).err().map(|error| sifted(batch.rows, error, || true, compute));
+    let Some(Ok(Sifted { good, error })) = found else {
         return env.cancel.check().map(|()| None);
     };
     let before = batch.rows;
