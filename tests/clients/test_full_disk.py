@@ -292,8 +292,8 @@ def test_a_disk_that_refuses_parts_while_it_has_bytes_free_is_full(own, disk):
     assert server.query("SELECT count() FROM t") == f"{stored}\n"
 
 
-@pytest.mark.parametrize("command", ["DROP COLUMN s", "CLEAR COLUMN s"])
-def test_rewritten_parts_have_no_values_of_columns_that_went(own, command):
+@pytest.mark.parametrize("command, is_asked", [("DROP COLUMN s", True), ("CLEAR COLUMN s", True), ("DROP COLUMN s", False)])
+def test_rewritten_parts_have_no_values_of_columns_that_went(own, command, is_asked):
     server = own().start()
     server.query("CREATE TABLE t (k UInt64, x UInt8, s String) ENGINE = MergeTree ORDER BY k")
     server.query("INSERT INTO t SELECT number, number % 7, concat('hunter2', randomString(1000)) FROM numbers(2000)")
@@ -301,8 +301,9 @@ def test_rewritten_parts_have_no_values_of_columns_that_went(own, command):
     has_values = lambda: any(b"hunter2" in read_if_there(part) for part in server.data.glob("groups/*/parts/*"))
     assert has_values()
     server.query(f"ALTER TABLE t {command}")
-    server.query("ALTER TABLE t REWRITE PARTS")
-    until(lambda: not has_values(), what="the removal of the old parts")
+    if is_asked:
+        server.query("ALTER TABLE t REWRITE PARTS")
+    until(lambda: not has_values(), 90, what="the removal of the old parts")
     assert server.client().rows("SELECT count(), countIf(x = k % 7 + 1) FROM t") == [[2000, 2000]]
 
 

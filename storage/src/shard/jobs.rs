@@ -158,7 +158,7 @@ impl Shard {
             }
             JobKind::Merge { schema, parts } => {
                 // A part that is gone makes the command void, on every replica alike.
-                let Some(readers) = self.readers(job.table, parts).filter(|r| r.len() > 1) else {
+                let Some(readers) = self.readers(job.table, parts).filter(|r| !r.is_empty()) else {
                     return self.give_up(job);
                 };
                 let id = PartId { group: self.group, index: LogIndex(job.index), ordinal: 0 };

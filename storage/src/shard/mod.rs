@@ -12,6 +12,7 @@ mod dedup;
 mod history;
 pub(crate) mod inner;
 mod jobs;
+mod leftovers;
 mod merging;
 mod moves;
 mod needs;

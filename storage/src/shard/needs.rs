@@ -5,9 +5,9 @@
 //! writes that are held back for it are taken again once merges ran. A stored time that is far ahead counts as long ago: the clock
 //! was set back since, and nothing may wait for it to come again.
 
-use super::Shard;
 use super::inner::{Inner, JobKind, OpenPart, Table};
 use super::types::{LogHeld, ShardOptions};
+use super::{Shard, leftovers};
 use crate::build::merge;
 use crate::part::stats;
 use crate::part::writer::nanos;
@@ -131,6 +131,10 @@ impl Shard {
             let in_order = table.schema().is_some_and(|s| s.engine.keeps_order());
             let picked = candidates.iter().find_map(|p| pick(p, in_order, &self.options, largest, now.0));
             out.extend(picked.map(|parts| Command::Merge { table: *id, parts }));
+        }
+        // All else comes first: nothing waits for this.
+        if out.is_empty() && inner.jobs.is_empty() {
+            out.extend(leftovers::merge(&inner, &self.options, now.0, held));
         }
         out
     }

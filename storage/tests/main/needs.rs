@@ -239,6 +239,50 @@ fn a_part_with_rows_from_before_its_ttl_waits_for_the_earlier_one_too() {
 }
 
 #[test]
+fn a_part_is_merged_by_itself_once_its_table_has_lost_a_column() {
+    use olly_types::SchemaVersion;
+    let (env, stopped) = (Env::sim(19), Arc::new(StoppedMerges::default()));
+    let own = ShardOptions { stopped: Arc::clone(&stopped), ..options() };
+    let shard = Shard::open(&env, "groups/1", GroupId(1), own).unwrap();
+    let mut index = 0;
+    let mut step = |command| {
+        shard.apply(at(index), &entry(0, index, command)).unwrap();
+        run_all(&shard);
+        index += 1;
+    };
+    let columns = vec![column(1, "n", "UInt64"), column(2, "secret", "String"), column(3, "since", "UInt8")];
+    let mut first = (*schema(1, columns, &[1], &[], None)).clone();
+    first.columns[1].since = Some(ColumnId(3));
+    let first = Arc::new(first);
+    let with = |version: u32, columns: usize| {
+        let mut table = TableSchema { version: SchemaVersion(version), given_ids: 4, ..(*first).clone() };
+        table.defined_at = Some(UnixNanos(TIME));
+        table.columns.truncate(columns);
+        table.columns.iter_mut().for_each(|c| c.since = None);
+        Arc::new(table)
+    };
+    let due = |seconds: i64, held: LogHeld| shard.needs(UnixNanos(TIME + seconds * 1_000_000_000), held);
+    let row = |n: u64| vec![Value::UInt(n), Value::bytes(format!("hunter{n}")), Value::UInt(1)];
+    step(Command::RegisterSchema(first.clone()));
+    step(write(&first, None, &(0..1000).map(row).collect::<Vec<_>>()));
+    step(Command::Flush { table: first.id });
+    step(Command::RegisterSchema(with(2, 2)));
+    assert!(due(60, LogHeld::default()).is_empty(), "a mark is not worth it");
+    step(Command::RegisterSchema(with(3, 1)));
+    assert!(due(1, LogHeld::default()).is_empty(), "another ALTER may follow");
+    assert!(due(60, LogHeld { room: Some(1), ..LogHeld::default() }).is_empty());
+    stopped.set(Some(first.id), Merges::All, true);
+    assert!(due(60, LogHeld::default()).is_empty());
+    stopped.set(Some(first.id), Merges::All, false);
+    let (bytes, merges) = (shard.parts()[0].bytes_on_disk, due(60, LogHeld::default()));
+    assert!(matches!(&merges[..], [Command::Merge { parts, .. }] if parts.len() == 1), "{merges:?}");
+    merges.into_iter().for_each(&mut step);
+    assert!(shard.parts()[0].bytes_on_disk < bytes);
+    assert_eq!(ordered(read(&shard, 0, &first)), ordered((0..1000).map(|n| vec![Value::UInt(n)]).collect()));
+    assert!(due(60, LogHeld::default()).is_empty());
+}
+
+#[test]
 fn a_dropped_table_is_known_as_long_as_the_log_names_it() {
     let env = Env::sim(11);
     let (gone, kept, new) = (logs(1), logs(2), logs(3));

@@ -1,0 +1,49 @@
+//! The values of columns that were dropped or cleared. An ALTER leaves parts as they are, and a merge writes only the columns that
+//! the table has: so a part that no other merge takes is merged by itself.
+//!
+//! Invariant: a part is written anew once for all that its table has lost by then, since it has the table's version afterwards.
+
+use super::inner::{Inner, OpenPart, Table};
+use super::types::{LogHeld, ShardOptions};
+use olly_types::command::Command;
+use olly_types::port::Merges;
+use olly_types::{ColumnId, TableSchema};
+use std::collections::BTreeSet;
+
+/// How long a definition must have stood. A migration is several statements: its next may drop another column, or be a mutation
+/// that would wait for the merge.
+const REST_NANOS: u64 = 20_000_000_000;
+
+/// The merge of one part that has such values. For a shard without jobs: no part is about to be taken.
+pub(super) fn merge(inner: &Inner, options: &ShardOptions, now: i64, held: LogHeld) -> Option<Command> {
+    inner.tables.iter().find_map(|(id, table)| {
+        let schema = table.schema().filter(|schema| has_lost_columns(schema))?;
+        let rests = schema.defined_at.is_some_and(|at| now.abs_diff(at.0) < REST_NANOS);
+        if rests || options.stopped.has(*id, Merges::All) {
+            return None;
+        }
+        let may_merge = |p: &&OpenPart| {
+            let fits = held.room.is_none_or(|room| p.entry.bytes <= room);
+            fits && !inner.keeps(*id, p) && !p.reader.is_damaged() && !p.unmerged
+        };
+        let mut older = table.parts.values().filter(|p| p.reader.footer.schema_version < schema.version).peekable();
+        older.peek()?;
+        let stored: BTreeSet<ColumnId> = schema.stored_columns().map(|c| c.id).collect();
+        let part = older.filter(may_merge).find(|p| has_leftovers(table, p, &stored))?;
+        Some(Command::Merge { table: *id, parts: vec![part.entry.id] })
+    })
+}
+
+/// Spares most tables a look at their parts: ids are given out one after the other, from 1 on.
+fn has_lost_columns(schema: &TableSchema) -> bool {
+    schema.given_ids as usize > schema.columns.len() + 1
+}
+
+/// Whether a part has other columns than these. The marks that a table needs no more tell nothing, and take next to no room.
+fn has_leftovers(table: &Table, part: &OpenPart, stored: &BTreeSet<ColumnId>) -> bool {
+    let footer = &part.reader.footer;
+    let is_mark = |id: ColumnId| {
+        table.version(footer.schema_version).is_some_and(|then| then.is_mark(id) || then.grouped_mark == Some(id))
+    };
+    footer.columns.iter().any(|c| !stored.contains(&c.id) && !is_mark(c.id))
+}
