@@ -6,7 +6,7 @@ use super::codecs::{codec_of, still_apply};
 use super::columns::{added, declarable, default_of, kept_text, or_null, refuse, says_null_once, suspicious, text_of};
 use super::create::since_mark;
 use super::readers::{
-    in_key, is_in_no_column_ttl, names_differ, namesakes, readers, reads, reads_column, takes_no_ttl,
+    Reader, in_key, is_in_no_column_ttl, names_differ, namesakes, readers, reads, reads_column, takes_no_ttl,
 };
 use super::table_settings::{self, note_written, of_column};
 use crate::agg::combinator::state::checked;
@@ -34,7 +34,7 @@ pub(super) struct Columns<'a> {
     /// Those whose default was given, or converted to another type.
     defaulted: Vec<String>,
     /// Columns that it dropped, each with what read it then.
-    dropped: Vec<(ColumnDef, Vec<String>)>,
+    dropped: Vec<(ColumnDef, Vec<Reader>)>,
 }
 
 fn not_found(t: &TableSchema, name: &str, to: &str) -> Error {
@@ -265,7 +265,8 @@ impl<'a> Columns<'a> {
         let was_stored = |c: &&ColumnDef| self.table.column_named(&c.name).is_some_and(ColumnDef::is_stored);
         t.declared().filter(|c| !c.is_stored()).filter(was_stored).try_for_each(|c| is_in_no_column_ttl(t, c))?;
         for (column, before) in self.dropped.iter().filter(|(_, before)| !before.is_empty()) {
-            if let Some(what) = readers(t, column).iter().find(|what| before.contains(what)) {
+            if let Some(reader) = readers(t, column).iter().find(|reader| before.contains(reader)) {
+                let what = reader.shown(t);
                 let text = format!("Cannot apply ALTER because it breaks {what}: Missing columns: '{}'", column.name);
                 return Err(Error::new(Code::UnknownIdentifier, text));
             }
@@ -433,11 +434,6 @@ impl<'a> Columns<'a> {
         let others = namesakes(&t.columns, &column);
         self.renamed.push(to.to_string());
         self.added.iter_mut().filter(|name| name.as_str() == from).for_each(|name| *name = to.to_string());
-        // Its TTL is still the one that has read a dropped column, and must not come to read another of that name.
-        let (was, is) = (super::readers::ttl_of(from), super::readers::ttl_of(to));
-        for (_, before) in &mut self.dropped {
-            before.iter_mut().filter(|what| **what == was).for_each(|what| what.clone_from(&is));
-        }
         at(t, i)?.name = to.into();
         let renamed = |text: &mut String| -> Result<()> {
             if reads(text, from) {

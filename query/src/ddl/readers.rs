@@ -217,20 +217,45 @@ pub(super) fn is_materialized_from(t: &TableSchema, column: &ColumnDef) -> bool 
         || !crate::bind::changed::made_of(t, std::iter::once(column.id)).is_empty()
 }
 
-/// What [`readers`] calls the TTL of a column.
-pub(super) fn ttl_of(column: &str) -> String {
-    format!("the TTL of column `{column}`")
+/// What reads a column, beside keys and defaults.
+#[derive(PartialEq)]
+pub(super) enum Reader {
+    Ttl,
+    /// By the column's [`first_id`].
+    ColumnTtl(ColumnId),
+    Index(String),
+    Constraint(String),
 }
 
-/// The TTLs, indexes and constraints that read a column, as messages call them.
-pub(super) fn readers(t: &TableSchema, column: &ColumnDef) -> Vec<String> {
+impl Reader {
+    /// As messages call it.
+    pub fn shown(&self, t: &TableSchema) -> String {
+        match self {
+            Reader::Ttl => "the TTL of the table".to_string(),
+            Reader::ColumnTtl(id) => {
+                let column = t.declared().find(|c| first_id(t, c) == *id);
+                format!("the TTL of column `{}`", column.map_or("", |c| &*c.name))
+            }
+            Reader::Index(name) => format!("skip index {name}"),
+            Reader::Constraint(name) => format!("constraint {name}"),
+        }
+    }
+}
+
+/// The id that a column had in its first type: no other name or type changes it.
+fn first_id(t: &TableSchema, column: &ColumnDef) -> ColumnId {
+    t.lineage(column).last().map_or(column.id, |first| first.id)
+}
+
+/// The TTLs, indexes and constraints that read a column.
+pub(super) fn readers(t: &TableSchema, column: &ColumnDef) -> Vec<Reader> {
     let is_read = |text: &str| reads_column(&t.columns, text, column);
     let mut out = Vec::new();
     if is_among(&t.columns, &ttl::names(&t.ttl_text), column) {
-        out.push("the TTL of the table".to_string());
+        out.push(Reader::Ttl);
     }
-    out.extend(expiring_by(t, column).map(|c| ttl_of(&c.name)));
-    out.extend(t.indexes.iter().filter(|i| is_read(&i.expression)).map(|i| format!("skip index {}", i.name)));
-    out.extend(t.constraints.iter().filter(|k| is_read(&k.expression)).map(|k| format!("constraint {}", k.name)));
+    out.extend(expiring_by(t, column).map(|c| Reader::ColumnTtl(first_id(t, c))));
+    out.extend(t.indexes.iter().filter(|i| is_read(&i.expression)).map(|i| Reader::Index(i.name.clone())));
+    out.extend(t.constraints.iter().filter(|k| is_read(&k.expression)).map(|k| Reader::Constraint(k.name.clone())));
     out
 }
