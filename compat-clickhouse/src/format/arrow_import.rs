@@ -69,11 +69,13 @@ pub(super) struct Import<'a> {
     is_arrow: bool,
     /// The column at hand fills one of the table's, not one for each of its fields.
     pub is_whole: bool,
+    /// The values at hand are in a list.
+    is_listed: bool,
 }
 
 impl<'a> Import<'a> {
     pub fn new(reading: Reading, room: BlockMemory<'a>, is_arrow: bool) -> Import<'a> {
-        Import { room: Some(room), unpacked: 0, reading, is_arrow, is_whole: false }
+        Import { room: Some(room), unpacked: 0, reading, is_arrow, is_whole: false, is_listed: false }
     }
 
     /// Asks for the memory of so many values of `width` bytes.
@@ -112,7 +114,9 @@ impl<'a> Import<'a> {
                 let list = list.as_list::<i32>();
                 let (offsets, values) = self.emptied(list.offsets(), list.nulls(), list.values())?;
                 let wanted = if let Some(Type::Array(item)) = base { Some(&**item) } else { None };
+                let around = std::mem::replace(&mut self.is_listed, true);
                 let (ty, items) = self.column(&values, item, wanted)?;
+                self.is_listed = around;
                 let list = ListArray::try_new(carrier_field("item", &ty), offsets, items, None).map_err(bad)?;
                 Ok((Type::array(ty), Arc::new(list)))
             }
@@ -171,6 +175,13 @@ impl<'a> Import<'a> {
         // A cast would take these fields by their places.
         if !to.is_empty() && to.iter().all(|(name, _)| name.as_deref().is_some_and(is_absent)) {
             let ty = Type::Tuple(to.to_vec().into());
+            // ClickHouse reads nothing of them, and so may not know how long the list is.
+            if self.is_listed && !self.is_arrow && !array.is_empty() {
+                let what = format!(
+                    "{ty} for a list of Parquet's structs with other names (name its elements as their fields, or not at all)"
+                );
+                return Err(Error::unsupported(what));
+            }
             let default = array_of(&[Value::default_of(&ty)], &ty)?;
             self.unpack(array.len(), value_bytes(&default) as usize)?;
             let all = olly_query::expr::repeat(&default, array.len())?;
