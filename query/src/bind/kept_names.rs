@@ -22,7 +22,7 @@ const OF_FIRST_SIMPLE: &[&str] = &[
     "translateUTF8", "basename", "firstLine", "soundex", "naturalSortKey", "normalizeQuery", "normalizeQueryKeepNames",
     "normalizeUTF8NFC", "normalizeUTF8NFD", "normalizeUTF8NFKC", "normalizeUTF8NFKD", "normalizeUTF8NFKCCasefold",
     "removeDiacriticsUTF8", "decodeHTMLComponent", "decodeXMLComponent", "encodeXMLComponent", "extractTextFromHTML",
-    "nullIf", "toNullable",
+    "nullIf", "toNullable", "arrayTranspose",
 ];
 
 /// Of these, those that do not run over the dictionary of a LowCardinality.
