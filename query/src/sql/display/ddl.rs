@@ -414,7 +414,9 @@ impl Writer {
         };
         self.push("tuple(");
         for (place, part) in parts.iter().enumerate() {
-            self.push(if place > 0 { ", " } else { "" });
+            if place > 0 {
+                self.comma();
+            }
             self.bare(part);
             self.push(if descending.places.contains(&place) { " DESC" } else { "" });
         }

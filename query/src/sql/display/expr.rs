@@ -69,7 +69,7 @@ impl Writer {
             ExprKind::Literal(l) => write_literal(&mut self.out, l),
             ExprKind::Identifier(parts) => self.compound(parts),
             ExprKind::Asterisk(a) => {
-                let is_later = self.is_behind_comma();
+                let is_later = self.begins_later_item();
                 for q in &a.qualifier {
                     self.ident(q);
                     self.push(".");
@@ -140,7 +140,8 @@ impl Writer {
             let is_bare = form.is_operator() && l.params.len() > 1;
             self.push(if is_bare { "lambda((" } else { "lambda(tuple(" });
             self.list(&l.params, |w, p| w.ident(p));
-            self.push("), ");
+            self.push(")");
+            self.comma();
             self.expr(&l.body, false);
             self.push(")");
             return;
@@ -157,13 +158,8 @@ impl Writer {
         self.expr(&l.body, true);
     }
 
-    /// Whether what is written next begins an item of a list, and not the first.
-    fn is_behind_comma(&self) -> bool {
-        self.out.trim_end().ends_with(',')
-    }
-
     fn columns(&mut self, c: &ColumnsMatcher) {
-        let is_later = self.is_behind_comma();
+        let is_later = self.begins_later_item();
         for q in &c.qualifier {
             self.ident(q);
             self.push(".");

@@ -128,6 +128,8 @@ struct Writer {
     among_arguments: bool,
     /// What is written is a whole ALTER TABLE, not a command by itself.
     in_alter: bool,
+    /// Where in `out` a list has last begun an item behind its first.
+    later_item: Option<usize>,
 }
 
 impl Writer {
@@ -142,6 +144,7 @@ impl Writer {
             begins_with: false,
             among_arguments: false,
             in_alter: false,
+            later_item: None,
         }
     }
 
@@ -213,11 +216,22 @@ impl Writer {
         }
     }
 
+    /// Goes on to the next item of a list in one line.
+    fn comma(&mut self) {
+        self.push(", ");
+        self.later_item = Some(self.out.len());
+    }
+
+    /// Whether what is written next begins an item of a list, and not the first.
+    fn begins_later_item(&self) -> bool {
+        self.later_item == Some(self.out.len())
+    }
+
     /// Items joined by `, `.
     fn list<T>(&mut self, items: &[T], mut f: impl FnMut(&mut Self, &T)) {
         for (i, item) in items.iter().enumerate() {
             if i > 0 {
-                self.push(", ");
+                self.comma();
             }
             f(self, item);
         }
@@ -236,6 +250,7 @@ impl Writer {
             } else {
                 self.out.push(' ');
             }
+            self.later_item = (i > 0).then_some(self.out.len());
             f(self, item);
         }
         self.indent -= 1;

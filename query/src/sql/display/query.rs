@@ -344,7 +344,7 @@ impl Writer {
     fn limit_pair(&mut self, offset: &Option<Expr>, limit: &Expr) {
         self.expr_apart_from(offset.as_ref().unwrap_or(limit), &["AFTER", "UNTIL"]);
         if offset.is_some() {
-            self.push(", ");
+            self.comma();
             self.expr(limit, false);
         }
     }
