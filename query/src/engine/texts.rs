@@ -81,6 +81,7 @@ impl Settings {
             kusto_intervals: self.get("interval_output_format") == Some("kusto"),
             fractions_by_thousands: self
                 .bool_or("date_time_64_output_format_cut_trailing_zeros_align_to_groups_of_thousands", false)?,
+            time64_by_thousands: false,
         })
     }
 

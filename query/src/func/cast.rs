@@ -60,11 +60,9 @@ pub fn string_options(ty: &Type, context: &EvalContext) -> Result<TextOptions> {
 
 /// Values as `toString` and CAST write them. Unlike formats and `concat` these cut the zeros of a Time64 too, where that is asked for.
 pub fn as_string(array: &ArrayRef, ty: &Type, context: &EvalContext) -> Result<ArrayRef> {
-    let texts = to_text(array, ty, &string_options(ty, context)?)?;
-    match ty {
-        Type::Time(Some(1..)) if context.formats.shown.fractions_by_thousands => super::day_time::by_thousands(&texts),
-        _ => Ok(texts),
-    }
+    let mut options = string_options(ty, context)?;
+    options.shown.time64_by_thousands = options.shown.fractions_by_thousands && matches!(ty, Type::Time(Some(1..)));
+    to_text(array, ty, &options)
 }
 
 /// `array` of type `from` as type `to`. With `OnError::Null`, `to` is Nullable.

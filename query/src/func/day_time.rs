@@ -9,8 +9,7 @@ use crate::time::{Offsets, unit_digits, zone_of};
 use arrow::array::ArrayRef;
 use olly_types::text::within_time;
 use olly_types::ty::IntervalUnit;
-use olly_types::value::value_at;
-use olly_types::{Code, Error, Result, Type, Value};
+use olly_types::{Code, Error, Result, Type};
 
 const BASE: Function = Function { family: Family::Conversion, arity: (1, 1), ..FUNCTION };
 
@@ -100,20 +99,6 @@ fn ticks_as(values: impl Iterator<Item = i128>, ty: &Type) -> ArrayRef {
         Type::Time(None) => array(values.map(|v| v as i32).collect::<Vec<i32>>()),
         _ => array(values.map(|v| v as i64).collect::<Vec<i64>>()),
     }
-}
-
-/// Texts of times that have a fraction, with the first of 3, 6 and 9 digits that hold it.
-pub(super) fn by_thousands(texts: &ArrayRef) -> Result<ArrayRef> {
-    let cut = |row: usize| -> Result<Value> {
-        let mut text = value_at(texts, row, &Type::String)?.as_bytes().unwrap_or_default().to_vec();
-        if let Some(point) = text.iter().position(|b| *b == b'.') {
-            let digits = text.iter().rposition(|b| *b != b'0').unwrap_or(point) - point;
-            text.resize(point + 1 + digits.max(1).next_multiple_of(3), b'0');
-        }
-        Ok(Value::bytes(text))
-    };
-    let values = (0..texts.len()).map(cut).collect::<Result<Vec<Value>>>()?;
-    crate::expr::metered::array_of(&values, &Type::String)
 }
 
 /// One of the types is Time or Time64, the other no text.

@@ -249,11 +249,15 @@ impl<'a> Printer<'a> {
             Kind::DateTime64(a, p, zone) => word(style, out, |out| {
                 let simple = self.options.date_time_output == DateTimeOutput::Simple;
                 let thousands = simple && self.options.shown.fractions_by_thousands;
-                let (ticks, p) = if thousands { by_thousands(a.value(row), *p) } else { (a.value(row), *p) };
+                let (ticks, p) = if thousands { by_thousands(a.value(row), *p, 0) } else { (a.value(row), *p) };
                 write_datetime64(ticks, p, *zone, self.options.date_time_output, out);
             }),
             Kind::Time(a) => word(style, out, |out| write_time(i64::from(a.value(row)), 0, out)),
-            Kind::Time64(a, p) => word(style, out, |out| write_time(a.value(row), *p, out)),
+            Kind::Time64(a, p) => word(style, out, |out| {
+                let thousands = self.options.shown.time64_by_thousands;
+                let (ticks, p) = if thousands { by_thousands(a.value(row), *p, 3) } else { (a.value(row), *p) };
+                write_time(ticks, p, out);
+            }),
             Kind::Span(a, unit) => word(style, out, |out| write_kusto(a.value(row), *unit, out)),
             Kind::Enum8(a) => {
                 let n = a.value(row);

@@ -19,6 +19,8 @@ pub struct Shown {
     pub kusto_intervals: bool,
     /// `date_time_64_output_format_cut_trailing_zeros_align_to_groups_of_thousands`
     pub fractions_by_thousands: bool,
+    /// The same of a Time64, which keeps three digits at least. No format does that, only conversions to texts.
+    pub time64_by_thousands: bool,
 }
 
 impl Shown {
@@ -97,10 +99,10 @@ pub(super) fn write_kusto(n: i64, unit: IntervalUnit, out: &mut Vec<u8>) {
     }
 }
 
-/// Ticks of the precision 0, 3, 6 or 9, whichever is the first that holds them.
-pub(super) fn by_thousands(ticks: i64, precision: u8) -> (i64, u8) {
+/// Ticks of the precision 0, 3, 6 or 9, whichever is the first from `least` on that holds them.
+pub(super) fn by_thousands(ticks: i64, precision: u8, least: u8) -> (i64, u8) {
     let unit = |digits: u8| 10i64.pow(u32::from(digits.min(9)));
-    for wanted in [0, 3, 6] {
+    for wanted in (least..9).step_by(3) {
         if wanted >= precision {
             return match ticks.checked_mul(unit(wanted - precision)) {
                 Some(finer) => (finer, wanted),
@@ -141,10 +143,11 @@ mod tests {
 
     #[test]
     fn fractions_have_groups_of_three_digits() {
-        assert_eq!(by_thousands(1_120_000, 6), (1_120, 3));
-        assert_eq!(by_thousands(1_000_000, 6), (1, 0));
-        assert_eq!(by_thousands(1_123_400, 6), (1_123_400, 6));
-        assert_eq!(by_thousands(11, 1), (1_100, 3));
-        assert_eq!(by_thousands(12_345_678, 7), (1_234_567_800, 9));
+        assert_eq!(by_thousands(1_120_000, 6, 0), (1_120, 3));
+        assert_eq!(by_thousands(1_000_000, 6, 0), (1, 0));
+        assert_eq!(by_thousands(-1_000_000, 6, 3), (-1_000, 3));
+        assert_eq!(by_thousands(1_123_400, 6, 0), (1_123_400, 6));
+        assert_eq!(by_thousands(11, 1, 0), (1_100, 3));
+        assert_eq!(by_thousands(12_345_678, 7, 0), (1_234_567_800, 9));
     }
 }
