@@ -255,7 +255,7 @@ impl Settings {
         let given = |name: &str| self.get(name).map(|_| self.u64_or(name, 0)).transpose();
         Ok(crate::func::Modes {
             nulls_are_defaults: false,
-            padded_ipv6: false,
+            addresses_as_in_formats: false,
             rest_in_last_part: self.bool_or("splitby_max_substrings_includes_remaining_string", false)?,
             whole_json_values: self.bool_or("function_json_value_return_type_allow_complex", false)?,
             behind_times: match self.get("date_time_overflow_behavior") {

@@ -27,7 +27,7 @@ pub(super) fn parse(
         options.bool_words.clone_from(&context.formats.bool_words);
     }
     // What is inside of others is read as formats do it.
-    options.padded_ipv6 = to.is_compound() || context.modes.padded_ipv6;
+    options.padded_ipv6 = to.is_compound() || context.modes.addresses_as_in_formats;
     if to.is_compound() {
         let formats = &context.formats;
         (options.date_time_input, options.null_as_default) = (formats.date_time_input, formats.null_as_default);

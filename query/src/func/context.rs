@@ -94,8 +94,8 @@ pub struct Modes {
     pub wants_members: bool,
     /// NULL, at any depth, is converted to a type without it, and is a default there. Of inserted values alone.
     pub nulls_are_defaults: bool,
-    /// An IPv4 that stands for an IPv6 may have zeros before its later numbers: see [`EvalContext::reading_addresses`].
-    pub padded_ipv6: bool,
+    /// The conversion is no CAST in ClickHouse: see [`EvalContext::reading_addresses`].
+    pub addresses_as_in_formats: bool,
 }
 
 /// What a date or time becomes in a type that does not hold it.
@@ -144,18 +144,16 @@ impl EvalContext {
     }
     /// Whether CAST gives the default for a text that is no address of this type.
     pub fn casts_to_default(&self, ty: &Type) -> bool {
-        *ty == Type::Ipv4 && self.formats.default_ipv4 || *ty == Type::Ipv6 && self.formats.default_ipv6
+        let is_set = *ty == Type::Ipv4 && self.formats.default_ipv4 || *ty == Type::Ipv6 && self.formats.default_ipv6;
+        is_set && !self.modes.addresses_as_in_formats
     }
     /// For a conversion to this type that is no CAST in ClickHouse: it reads an address as formats do, and fails for a text that is none.
     pub fn reading_addresses(&self, to: &Type) -> Cow<'_, EvalContext> {
-        let padded_ipv6 = *to.base() == Type::Ipv6;
-        if !padded_ipv6 && !self.formats.default_ipv4 && !self.formats.default_ipv6 {
+        if !matches!(to.base(), Type::Ipv4 | Type::Ipv6) && !to.base().is_compound() {
             return Cow::Borrowed(self);
         }
-        let mut formats = olly_types::text::TextOptions::clone(&self.formats);
-        (formats.default_ipv4, formats.default_ipv6) = (false, false);
-        let modes = Modes { padded_ipv6, ..self.modes };
-        Cow::Owned(EvalContext { formats: Arc::new(formats), modes, ..self.clone() })
+        let modes = Modes { addresses_as_in_formats: true, ..self.modes };
+        Cow::Owned(EvalContext { modes, ..self.clone() })
     }
     /// The type of a stored column in this query: one without a zone is in the server's, whatever the session's is.
     pub fn stored_type(&self, ty: &Type) -> Type {
