@@ -91,10 +91,9 @@ fn without_table<'n>(schema: &TableSchema, name: &'n str) -> Option<&'n str> {
 fn matched(schema: &TableSchema, e: &ast::Expr) -> Result<Vec<String>> {
     let dotted = |parts: &[ast::Ident]| parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join(".");
     let (qualifier, pattern, transformers) = match &e.kind {
-        ast::ExprKind::Identifier(parts) => return Ok(vec![dotted(parts)]),
         ast::ExprKind::Asterisk(star) => (&star.qualifier, None, &star.transformers),
         ast::ExprKind::Columns(matcher) => (&matcher.qualifier, Some(&matcher.pattern), &matcher.transformers),
-        _ => return Err(Error::unsupported("an expression in INSERT's columns")),
+        _ => return Ok(vec![crate::sql::column_name(e)]),
     };
     if !qualifier.is_empty() && without_table(schema, &format!("{}.*", dotted(qualifier))) != Some("*") {
         let text = format!("Unknown qualified identifier: {}", dotted(qualifier));

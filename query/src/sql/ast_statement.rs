@@ -184,7 +184,7 @@ pub enum InsertColumns {
     All,
     /// Names, dotted ones included.
     List(Vec<Ident>),
-    /// `(* EXCEPT (a, b))`, `(COLUMNS('re'))`, or a mix with names.
+    /// `(* EXCEPT (a, b))`, `(COLUMNS('re'))`, or a mix with names. The parser takes no other expression.
     Matchers(Vec<Expr>),
 }
 
