@@ -42,8 +42,9 @@ pub struct QueryEnv {
     pub(super) spill: OnceLock<Arc<super::spill::Spill>>,
     /// What a materialized view's query reads in place of the table that it follows: the rows that are being inserted.
     pub inserted: Option<TableRows>,
-    /// A view that has failed is run again without those rows, to see whether they are the cause.
-    pub is_trial: bool,
+    /// A view that has failed is run again without those rows, to see whether they are the cause. That there are none does not tell it:
+    /// ALTER checks views so too.
+    pub is_trial_of_view: bool,
     /// It copies the definition of a table or a view. An earlier build may have stored that, so checks that came later are left out.
     pub is_copying_definition: bool,
     /// It binds the expressions of a table's definition, and evaluates them for no rows.
@@ -90,7 +91,7 @@ impl QueryEnv {
             memory,
             spill: OnceLock::new(),
             inserted: None,
-            is_trial: false,
+            is_trial_of_view: false,
             is_copying_definition: false,
             checks_definition: false,
             tables: Mutex::default(),
@@ -115,7 +116,7 @@ impl QueryEnv {
             memory: Arc::clone(&self.memory),
             spill: self.spill.clone(),
             inserted: None,
-            is_trial: self.is_trial,
+            is_trial_of_view: self.is_trial_of_view,
             is_copying_definition: self.is_copying_definition,
             checks_definition: self.checks_definition,
             tables: Mutex::default(),

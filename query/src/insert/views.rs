@@ -499,7 +499,7 @@ fn section_of(
     let (of_insert, mut env) = (Arc::new(env.of_view(rows.clone())), env.of_view(rows));
     env.context.clone_from(&of_insert.context);
     env.change_settings(query.settings())?;
-    env.is_trial = is_trial;
+    env.is_trial_of_view = is_trial;
     let env = Arc::new(env);
     let (mut bound, place) = with_binder(&env, |b| {
         // To ClickHouse these rows are a result: `additional_result_filter` holds, the query's own or else the INSERT's.
