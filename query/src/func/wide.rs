@@ -188,9 +188,11 @@ pub(super) fn int_div(call: &Call<'_>, or_zero: bool) -> Result<ArrayRef> {
         // An integer beside a Float32 is divided as one.
         let single = [a, b].into_iter().all(|ty| *ty == Type::Float32 || shape(ty).is_some());
         let ratio = |x: f64, y: f64| if single { f64::from(x as f32 / y as f32) } else { (x / y).trunc() };
+        // The result has a sign, and its least value is too far for ClickHouse.
+        let limit = shape(call.result).map_or(f64::INFINITY, |(_, bytes)| 2f64.powi(i32::from(bytes) * 8 - 1));
         let values = try_zip(&x, &y, call.rows, |x, y| match ratio(x, y) {
-            _ if or_zero && y == 0.0 => Ok(i256::ZERO),
-            q if q.is_finite() => Ok(if single { from_float32(q) } else { from_float(q) }),
+            _ if or_zero && (y == 0.0 || y == -1.0 && x == -limit && least(a).is_some()) => Ok(i256::ZERO),
+            q if q.abs() < limit && y.is_finite() => Ok(if single { from_float32(q) } else { from_float(q) }),
             _ => {
                 let text = "Cannot perform integer division on infinite or too large floating point numbers";
                 Err(Error::new(Code::IllegalDivision, text))
