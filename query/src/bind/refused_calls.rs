@@ -72,9 +72,12 @@ pub(super) fn check(written: &str, function: &str, args: &[Expr], context: &Eval
         ("accurateCastOrNull", [_, ty, ..]) => has_null(ty),
         ("arrayElement" | "arrayElementOrNull", [map, x]) => is_key(function, map.ty.base(), x.ty.base()),
         ("countMatchesCaseInsensitive", [_, pattern]) => has_ascii_cases(pattern),
-        ("mapContainsValue", [map, x]) if map.as_literal().is_some() && x.ty.base().is_enum() => match &map.ty {
-            Type::Map(_, value) if value.base().is_string() => {
-                Err(Error::unsupported("an Enum looked for among constant texts (put toString around it)"))
+        (
+            "has" | "notHas" | "indexOf" | "indexOfAssumeSorted" | "countEqual" | "mapContains" | "mapContainsValue",
+            [all, x],
+        ) if all.as_literal().is_some() => match (function, all.ty.base()) {
+            ("mapContains", Type::Map(item, _)) | ("mapContainsValue", Type::Map(_, item)) | (_, Type::Array(item)) => {
+                is_among_constants(item.base(), x.ty.base())
             }
             _ => Ok(()),
         },
@@ -216,6 +219,17 @@ fn has_ascii_cases(pattern: &Expr) -> Result<()> {
             in_brackets = c == '[';
         }
         is_escaped = !is_escaped && c == '\\';
+    }
+    Ok(())
+}
+
+/// In a constant ClickHouse compares an Enum's numbers with texts, and so finds nothing.
+fn is_among_constants(item: &Type, sought: &Type) -> Result<()> {
+    if item.is_string() && sought.is_enum() {
+        return Err(Error::unsupported("an Enum looked for among constant texts (put toString around it)"));
+    }
+    if item.is_enum() && sought.is_string() {
+        return Err(Error::unsupported("a text looked for among constants of an Enum (CAST them to String)"));
     }
     Ok(())
 }

@@ -8,6 +8,7 @@ SELECT has([(1, 2.)], (1, 2)) AS a, has([(1, 'a'), (300, 'b')], (1, 'a')) AS b, 
 -- Maps are searched as their keys or values are.
 SELECT has(map(d, 1), t) AS a, has(map(t, 1), d) AS b, mapContains(map((257, 'a'), 1), (i, 'a')) AS c FROM t ORDER BY n;
 SELECT mapContainsValue(map(1, s), toFixedString('a', 2)) AS a, mapContainsValue(map(1, toFixedString('a', 2)), s) AS b, mapContainsValue(map(1, s), f) AS c FROM t ORDER BY n;
+-- ours: an Enum looked for among constant texts
 SELECT mapContains(map(toFixedString('a', 2), 1), CAST(n AS Enum8('a' = 1, 'b' = 2))) AS a FROM t ORDER BY n;
 -- An integer wraps to the keys' type.
 SELECT map(1, 5)[i] AS a, map(n, 5)[257] AS b, map(toInt8(-1), 5)[255] AS c, map(1, 5)[u] AS e, arrayElementOrNull(map(n, 5), i) AS g, mapContains(map(n, 5), i) AS h, map(toUInt64(257), 5)[i] AS j FROM t ORDER BY n;

@@ -3,7 +3,7 @@ CREATE TABLE e (e Enum8('a' = 1, 'b' = 2), s Array(String), l Array(LowCardinali
 INSERT INTO e VALUES ('b', ['2', 'a', 'b'], ['2', 'a', 'b'], ['2', NULL, 'b'], ['2', 'b', 'b']);
 SELECT has(s, e), indexOf(s, e), indexOf(l, e), indexOf(n, e), countEqual(f, e) FROM e;
 WITH CAST('b' AS Enum8('a' = 1, 'b' = 2)) AS c SELECT has(s, c), indexOf(l, c), indexOf(n, c), countEqual(f, c) FROM e;
--- ours: an Enum looked for among texts
+-- ours: an Enum looked for among constant texts
 SELECT has(['b'], e) FROM e;
 -- A column of texts has no type in common with these.
 SELECT generateUUIDv4() = materialize('a');
