@@ -243,6 +243,13 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
                 *arg = call_named("toFloat64", vec![arg.clone()], context)?;
             }
         }
+        // Beside a LowCardinality ClickHouse chooses between two floats as it does among more, where NaN is the worst.
+        "greatest" | "least" if are_numbers_with_dictionary(&args) => {
+            let ty = result_type(function, &args)?.base().clone();
+            if ty.is_float() {
+                args.push(Expr::literal(Value::Float(f64::NAN), ty));
+            }
+        }
         "arrayResize" => {
             for size in args.iter_mut().skip(1).take(1).filter(|size| size.ty.decimal_digits().is_some()) {
                 *size = call_named("toInt64", vec![size.clone()], context)?;
@@ -360,6 +367,13 @@ fn without_nullable_parameter(
 fn seeks_enum_in_texts(args: &[Expr]) -> bool {
     let [all, x] = args else { return false };
     x.ty.is_enum() && all.as_literal().is_none() && matches!(&all.ty, Type::Array(item) if item.base().is_string())
+}
+
+/// Two numbers that cannot be NULL, of which one at least is LowCardinality.
+fn are_numbers_with_dictionary(args: &[Expr]) -> bool {
+    args.len() == 2
+        && args.iter().all(|a| a.ty.without_low_cardinality().is_number())
+        && args.iter().any(|a| matches!(a.ty, Type::LowCardinality(_)))
 }
 
 /// A constant in the place of an expression of which only the type counts.
