@@ -2,7 +2,7 @@
 
 use super::compiled::once;
 use super::num::{Vals, array, flags, illegal, illegal_pair, vals};
-use super::search::regex_of;
+use super::search::{regex_of, regex_with_spaces_of_perl};
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::metered::array_of;
@@ -268,7 +268,7 @@ fn with_ends_of_perl(pattern: &[u8]) -> Vec<u8> {
 }
 
 fn one_of_many(pattern: &[u8]) -> Result<Regex> {
-    regex_of(&with_ends_of_perl(pattern), false).map_err(|e| Error::new(Code::BadArguments, e.message))
+    regex_with_spaces_of_perl(&with_ends_of_perl(pattern)).map_err(|e| Error::new(Code::BadArguments, e.message))
 }
 
 /// The patterns of each row, or of all rows where they are constant.

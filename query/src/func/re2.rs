@@ -12,18 +12,31 @@ const DIGIT: &str = "0-9";
 const SPACE: &str = r"\t\n\f\r ";
 const WORD: &str = "0-9A-Za-z_";
 
+/// Whose meanings of `\s` and `\v` hold.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Spaces {
+    Re2,
+    /// A vertical tab is a space too, and `\v` is any end of a line.
+    Perl,
+}
+
 /// The pattern in the syntax of the `regex` crate, or what is wrong with it.
 pub fn to_regex(pattern: &str) -> Result<String, String> {
-    rewritten(pattern, "(")
+    rewritten(pattern, "(", Spaces::Re2)
 }
 
 /// The same for who only asks whether it matches: groups without a name keep nothing, and so do not count in [`compiled`].
 pub fn without_groups(pattern: &str) -> Result<String, String> {
-    rewritten(pattern, "(?:")
+    rewritten(pattern, "(?:", Spaces::Re2)
+}
+
+/// As [`to_regex`], for the functions that have Hyperscan in ClickHouse.
+pub fn with_spaces_of_perl(pattern: &str) -> Result<String, String> {
+    rewritten(pattern, "(", Spaces::Perl)
 }
 
 /// `opening`: that of a plain group.
-fn rewritten(pattern: &str, opening: &str) -> Result<String, String> {
+fn rewritten(pattern: &str, opening: &str, spaces: Spaces) -> Result<String, String> {
     can_be_read(pattern, 0)?;
     let mut out = String::with_capacity(pattern.len() + 16);
     let mut chars = pattern.chars().peekable();
@@ -33,10 +46,10 @@ fn rewritten(pattern: &str, opening: &str) -> Result<String, String> {
     while let Some(c) = chars.next() {
         let again = std::mem::take(&mut repeated);
         match c {
-            '\\' => escape(&mut chars, &mut out)?,
+            '\\' => escape(&mut chars, spaces, &mut out)?,
             '[' => {
                 let from = out.len();
-                class(&mut chars, &mut out)?;
+                class(&mut chars, spaces, &mut out)?;
                 wide_ranges +=
                     out.as_bytes()[from..].windows(2).filter(|pair| matches!(pair, [b'-', 0x80..=0xff])).count();
             }
@@ -140,7 +153,7 @@ fn group(chars: &mut Peekable<Chars<'_>>, out: &mut String) -> Result<(), String
 }
 
 /// What `\` and the next letters stand for, outside brackets.
-fn escape(chars: &mut Peekable<Chars<'_>>, out: &mut String) -> Result<(), String> {
+fn escape(chars: &mut Peekable<Chars<'_>>, spaces: Spaces, out: &mut String) -> Result<(), String> {
     match chars.peek().copied() {
         Some('b' | 'B') => {
             let _ = write!(out, r"(?-u:\{})", chars.next().unwrap_or('b'));
@@ -162,7 +175,7 @@ fn escape(chars: &mut Peekable<Chars<'_>>, out: &mut String) -> Result<(), Strin
                 letter(c, out);
             }
         }
-        _ => match named(chars)? {
+        _ => match named(chars, spaces)? {
             Named::Letter(c) => letter(c, out),
             Named::Set { members, negated: false } => {
                 let _ = write!(out, "[{members}]");
@@ -183,12 +196,14 @@ enum Named {
     Unicode(String),
 }
 
-fn named(chars: &mut Peekable<Chars<'_>>) -> Result<Named, String> {
+fn named(chars: &mut Peekable<Chars<'_>>, spaces: Spaces) -> Result<Named, String> {
     let Some(c) = chars.next() else { return Err("trailing \\ at end of regexp".into()) };
     let set = |members, negated| Ok(Named::Set { members, negated });
     match c {
         'd' => set(DIGIT, false),
         'D' => set(DIGIT, true),
+        's' | 'S' if spaces == Spaces::Perl => set(r"\t-\r ", c == 'S'),
+        'v' if spaces == Spaces::Perl => set(r"\n-\r\x{85}\x{2028}\x{2029}", false),
         's' => set(SPACE, false),
         'S' => set(SPACE, true),
         'w' => set(WORD, false),
@@ -277,7 +292,7 @@ fn letter(c: char, out: &mut String) {
 }
 
 /// A set in brackets, after the opening one.
-fn class(chars: &mut Peekable<Chars<'_>>, out: &mut String) -> Result<(), String> {
+fn class(chars: &mut Peekable<Chars<'_>>, spaces: Spaces, out: &mut String) -> Result<(), String> {
     /// How far the end of a name is looked for, since each `[:` looks anew. Before more it is two letters.
     const FARTHEST: usize = 256;
     out.push('[');
@@ -295,28 +310,28 @@ fn class(chars: &mut Peekable<Chars<'_>>, out: &mut String) -> Result<(), String
             '[' if chars.peek() == Some(&':') => {
                 let name: String = chars.clone().take_while(|c| *c != ']').take(FARTHEST).collect();
                 if !(2..FARTHEST).contains(&name.len()) || !name.ends_with(':') {
-                    item('[', chars, out)?;
+                    item('[', chars, spaces, out)?;
                 } else {
                     let _ = write!(out, "[{name}]");
                     chars.by_ref().take(name.chars().count() + 1).for_each(drop);
                 }
             }
-            '\\' => match named(chars)? {
-                Named::Letter(c) => item(c, chars, out)?,
+            '\\' => match named(chars, spaces)? {
+                Named::Letter(c) => item(c, chars, spaces, out)?,
                 Named::Set { members, negated: false } => out.push_str(members),
                 Named::Set { members, negated: true } => {
                     let _ = write!(out, "[^{members}]");
                 }
                 Named::Unicode(text) => out.push_str(&text),
             },
-            c => item(c, chars, out)?,
+            c => item(c, chars, spaces, out)?,
         }
         first = false;
     }
 }
 
 /// A letter of a set, or a range that starts with it.
-fn item(low: char, chars: &mut Peekable<Chars<'_>>, out: &mut String) -> Result<(), String> {
+fn item(low: char, chars: &mut Peekable<Chars<'_>>, spaces: Spaces, out: &mut String) -> Result<(), String> {
     letter(low, out);
     let mut ahead = chars.clone();
     if ahead.next() != Some('-') || matches!(ahead.peek(), None | Some(']')) {
@@ -324,7 +339,7 @@ fn item(low: char, chars: &mut Peekable<Chars<'_>>, out: &mut String) -> Result<
     }
     chars.next();
     let high = match chars.next() {
-        Some('\\') => match named(chars)? {
+        Some('\\') => match named(chars, spaces)? {
             Named::Letter(c) => c,
             _ => return Err(format!("invalid character class range: {low}-")),
         },

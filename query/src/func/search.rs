@@ -256,6 +256,12 @@ pub(super) fn regex_of(pattern: &[u8], any_case: bool) -> Result<Regex> {
     regex_in(&text, bytes, any_case)
 }
 
+/// A pattern of `multiMatchAny` and its like.
+pub(super) fn regex_with_spaces_of_perl(pattern: &[u8]) -> Result<Regex> {
+    let (text, bytes) = characters(pattern);
+    built(&text, super::re2::with_spaces_of_perl(&text), bytes, false)
+}
+
 fn regex_in(pattern: &str, bytes: bool, any_case: bool) -> Result<Regex> {
     built(pattern, super::re2::to_regex(pattern), bytes, any_case)
 }
