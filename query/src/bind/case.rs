@@ -20,6 +20,10 @@ impl Binder<'_> {
                 format!("Function {} expects an even number of arguments: (expr, when1, then1, ..., else)", f.name);
             return Err(Error::new(Code::BadArguments, text));
         }
+        // By an item of `[]` it is Nothing, as most functions of one are.
+        if args[0].ty == Type::Nothing && !f.form.is_stored() {
+            return Ok(args.swap_remove(0));
+        }
         if s.is_untaken {
             super::untaken::replace_texts("caseWithExpression", &mut args);
         }

@@ -286,6 +286,7 @@ impl<'a> Binder<'a> {
             self.has_settings_of_texts(function.name, &args)?;
             super::refused_calls::check(&f.name, function.name, &args, &self.env.context)?;
             super::refused_calls::has_one_value(function, &args, s)?;
+            super::refused_calls::has_items(function, &args, s)?;
         } else if function.always_zero {
             // Stored texts may rely on its arguments not being computed.
             return Ok(Expr::literal(Value::UInt(0), Type::UInt8));

@@ -288,13 +288,17 @@ impl Binder<'_> {
     }
 }
 
+/// Whether a lambda around goes over `[]` or `map()`, and so is never computed.
+pub(super) fn is_idle(s: &Scope<'_>) -> bool {
+    s.lambdas.iter().flatten().any(|(_, ty)| *ty == Type::Nothing)
+}
+
 /// What stands for a call on an item of `[]` or `map()`: that item, of which there is none. In stored texts such a call keeps its
 /// type, if it has one.
 pub(super) fn of_no_item(f: &ast::FunctionCall, function: &Function, args: &[Expr], s: &Scope<'_>) -> Option<Expr> {
-    let is_idle = s.lambdas.iter().flatten().any(|(_, ty)| *ty == Type::Nothing);
     let fits = (function.arity.0..=function.arity.1).contains(&args.len());
     let keeps_type = || f.form.is_stored() && super::call::result_type(function, args).is_ok();
-    if !is_idle || !fits || function.sees_nothing || keeps_type() {
+    if !is_idle(s) || !fits || function.sees_nothing || keeps_type() {
         return None;
     }
     args.iter().find(|arg| arg.ty == Type::Nothing && arg.reads_parameters(0)).cloned()

@@ -149,6 +149,21 @@ pub(super) fn has_one_value(function: &Function, args: &[Expr], s: &Scope<'_>) -
     }
 }
 
+/// Error 43 for a call on an item of `[]`, other than in a lambda over it. In ClickHouse such a call has the type Nothing, which
+/// no query can show or ask; here it would compute with a 0.
+pub(super) fn has_items(function: &Function, args: &[Expr], s: &Scope<'_>) -> Result<()> {
+    let is_none = |arg: &Expr| arg.ty == Type::Nothing;
+    let lacks = match function.name {
+        "if" | "multiIf" => args.as_chunks::<2>().0.iter().any(|[condition, _]| is_none(condition)),
+        _ => !function.sees_nothing && args.iter().any(is_none) && !super::lambda::is_idle(s),
+    };
+    // Other wrongs are refused first.
+    if lacks && !s.is_untaken && super::call::result_type(function, args).is_ok() {
+        return Err(illegal(&Type::Nothing, function.name));
+    }
+    Ok(())
+}
+
 /// Error 44 for a column where ClickHouse wants a constant.
 fn has_constants(function: &str, args: &[Expr], places: &[usize]) -> Result<()> {
     for place in places {
