@@ -249,7 +249,7 @@ fn is_among_constants(item: &Type, sought: &Type) -> Result<()> {
     Ok(())
 }
 
-/// `m[x]` knows no fractions, and nothing that has parts.
+/// `m[x]` knows no fractions, nothing that has parts, and no Enum for a text.
 fn is_key(function: &str, map: &Type, x: &Type) -> Result<()> {
     let Type::Map(key, _) = map else { return Ok(()) };
     let is_unknown = |ty: &Type| match ty {
@@ -258,7 +258,7 @@ fn is_key(function: &str, map: &Type, x: &Type) -> Result<()> {
     };
     match (key.base(), x) {
         (Type::Nothing, _) | (_, Type::Nothing) => Ok(()),
-        (key, x) if is_unknown(key) || is_unknown(x) => {
+        (key, x) if is_unknown(key) || is_unknown(x) || key.is_string() && x.is_enum() => {
             let text = format!("Illegal types of arguments: {map}, {x} for function {function}");
             Err(Error::new(Code::IllegalTypeOfArgument, text))
         }
