@@ -47,7 +47,10 @@ impl Binder<'_> {
     ) -> Expr {
         let stays = || guarded && e.call("throwIf").is_some() || e.columns().iter().any(late) || e.reads_parameters(0);
         match &e.kind {
-            ExprKind::Call { function, .. } if !function.deterministic && !stays() => {
+            // A lambda may need its guard for more than the call in it.
+            ExprKind::Call { function, .. }
+                if (!function.deterministic || !guarded && draws_in_lambda(e)) && !stays() =>
+            {
                 let key = e.key();
                 let known = found.iter().find(|(_, call)| call.key() == key).map(|(c, _)| c.id);
                 let id = known.unwrap_or_else(|| {
@@ -94,6 +97,11 @@ impl Binder<'_> {
     }
 }
 
+/// Whether it is the call of a lambda whose random values can be a column only with all of it.
+fn draws_in_lambda(e: &Expr) -> bool {
+    e.children().first().is_some_and(Expr::draws_for_elements)
+}
+
 /// Whether a table draws a column by chance as it is read. The texts tell: to bind them would load the dictionaries that they name.
 pub(super) fn has_random_column(source: &Source) -> bool {
     let is_random = |f: &ast::FunctionCall| registry::find(&f.name).is_some_and(|function| function.is_random());
@@ -111,10 +119,12 @@ impl Scope<'_> {
     /// A call as it is, or what WHERE has computed for it.
     pub(super) fn known_random(&self, e: Expr) -> Expr {
         match &e.kind {
-            ExprKind::Call { function, .. } if !function.deterministic => match self.random.get(&e.key()) {
-                Some((id, call)) => Expr::column(*id, call.ty.clone()),
-                None => e,
-            },
+            ExprKind::Call { function, .. } if !function.deterministic || draws_in_lambda(&e) => {
+                match self.random.get(&e.key()) {
+                    Some((id, call)) => Expr::column(*id, call.ty.clone()),
+                    None => e,
+                }
+            }
             _ => e,
         }
     }

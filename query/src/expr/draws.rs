@@ -17,6 +17,17 @@ pub(crate) struct Draw {
     pub(super) lambdas: usize,
 }
 
+impl Expr {
+    /// Whether it is a lambda with a random call that reads parameters, and so has a value of its own for each element.
+    pub(crate) fn draws_for_elements(&self) -> bool {
+        let ExprKind::Lambda { body, .. } = &self.kind else { return false };
+        let is_random = |e: &Expr| matches!(&e.kind, ExprKind::Call { function, .. } if function.is_random());
+        let mut yes = false;
+        body.visit(&mut |e| yes |= is_random(e) && e.reads_parameters(0));
+        yes
+    }
+}
+
 /// Puts `fresh` columns in the places of the smallest random parts that the expressions have more than once; those around them may be
 /// equal in their turn. The first `certain` expressions are computed for all rows. Parts that read a `late` column stay.
 pub(crate) fn take_out_draws(

@@ -53,7 +53,7 @@ pub enum ExprKind {
     Lambda {
         parameters: Vec<Type>,
         body: Arc<Expr>,
-        /// A hash of the names that a query gives the parameters, or 0. They change no value, and are no part of [`Expr::key`].
+        /// A hash of the names that a query gives the parameters, or 0. They are a part of [`Expr::key`] only where it draws for each element.
         names: u64,
     },
     /// Parameter of an enclosing lambda: how many lambdas out (0 = the nearest), and which.
@@ -106,8 +106,12 @@ impl Expr {
                 }
                 write!(out, ")")
             }
-            ExprKind::Lambda { parameters, body, .. } => {
+            ExprKind::Lambda { parameters, body, names } => {
                 let _ = write!(out, "\\{}->", parameters.len());
+                if self.draws_for_elements() {
+                    // To ClickHouse `x -> rand(x)` and `y -> rand(y)` are two calls.
+                    let _ = write!(out, "{names} ");
+                }
                 body.write_key(out);
                 Ok(())
             }
