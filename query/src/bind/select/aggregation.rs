@@ -110,7 +110,7 @@ impl Binder<'_> {
             let filtered = (filtered || clauses.having.is_some()) && s.sources.len() > 1;
             let plan = match (clauses.having.take(), s.sources.as_slice()) {
                 (Some(h), [only]) if only.totals.is_some() => filter_groups(plan, h, "HAVING", s)?,
-                (Some(h), _) => filter(plan, h, "HAVING")?,
+                (Some(mut h), _) => filter(self.before_having(plan, &mut h, clauses, &[]), h, "HAVING")?,
                 (None, _) => plan,
             };
             let totals = self.totals_below(&plan, clauses, filtered, s)?;
@@ -240,16 +240,29 @@ impl Binder<'_> {
         plan = join_arrays(plan, after);
         plan = self.join_to_groups(plan, subqueries)?;
         if let Some(mut h) = having {
-            if totals.is_none() && !h.deterministic() {
-                let late = clauses.made_late();
-                plan = self.share_random(plan, vec![&mut h], clauses.behind_having().map(|(e, _)| e).collect(), &late);
-            }
+            plan = self.before_having(plan, &mut h, clauses, &behind_totals);
             plan = filter(self.partnered(plan, &h)?, h, "HAVING")?;
         }
         if !early {
             plan = add(plan, &totals);
         }
         Ok((join_arrays(plan, behind_totals), totals))
+    }
+
+    /// The plan with the random values that HAVING and the clauses behind it share. `arrays`: calls of arrayJoin that are done later.
+    fn before_having(
+        &self,
+        plan: Plan,
+        having: &mut Expr,
+        clauses: &mut Clauses,
+        arrays: &[(ColId, String, Expr)],
+    ) -> Plan {
+        if having.deterministic() {
+            return plan;
+        }
+        let mut late = clauses.made_late();
+        late.extend(arrays.iter().map(|(id, ..)| *id));
+        self.share_random(plan, vec![having], clauses.behind_having().map(|(e, _)| e).collect(), &late)
     }
 
     /// Whether an aggregation gives nothing for no rows, whatever its keys are. In a view's trial that holds of the inserted rows: the

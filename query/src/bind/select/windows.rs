@@ -63,6 +63,9 @@ impl Binder<'_> {
             };
         }
         plan = join_arrays(plan, std::mem::take(&mut clauses.arrays));
+        if !made.is_empty() {
+            plan = self.share_random(plan, clauses.behind_having().map(|(e, _)| e).collect(), Vec::new(), &[]);
+        }
         match clauses.qualify.take() {
             Some(q) if has_totals => filter_groups(plan, q, "QUALIFY", s),
             Some(q) => filter(plan, q, "QUALIFY"),
