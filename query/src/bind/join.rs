@@ -216,6 +216,7 @@ impl Binder<'_> {
                         format!("Wrong type {} of JOIN expression", only.ty),
                     ));
                 }
+                [left, right] = self.before_join([left, right], &mut conditions);
             }
         }
         let (left, right) = if way.swapped { (right, left) } else { (left, right) };

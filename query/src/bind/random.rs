@@ -2,6 +2,7 @@
 //! that count rows.
 
 use super::join::{extended, made};
+use super::join_on::ids;
 use super::{Binder, Scope, Source, Target};
 use crate::expr::{Expr, ExprKind, certain_arguments, take_out_draws};
 use crate::func::registry;
@@ -34,6 +35,18 @@ impl Binder<'_> {
         let known = |x: &Expr| s.random.get(&x.key()).map(|(id, call)| Expr::column(*id, call.ty.clone()));
         s.cache.values_mut().for_each(|e| *e = e.rewrite(&mut |x| known(x)));
         extended(plan, found)
+    }
+
+    /// The tables of a join, each with what the conditions that read no other one ask of chance: it is drawn for each of its rows, not
+    /// for each pair. Those that read none are about the left one, as in ClickHouse.
+    pub(super) fn before_join(&self, sides: [Plan; 2], conditions: &mut [Expr]) -> [Plan; 2] {
+        sides.map(|side| {
+            let (own, mut found) = (ids(&side), Vec::new());
+            for e in conditions.iter_mut().filter(|e| e.has_random() && e.columns().iter().all(|id| own.contains(id))) {
+                *e = self.computed_first(e, false, &|_| false, &mut found);
+            }
+            extended(side, found)
+        })
     }
 
     /// The expression with a column for each call that does not give the same for the same, none of whose columns is `late`.
