@@ -141,6 +141,11 @@ impl Budget {
         Arc::new(Budget::new(name, limit, Some(Arc::clone(self))))
     }
 
+    /// Another part of what this is a part of; of the process' budget, a part.
+    pub fn sibling(self: &Arc<Self>, name: &'static str, limit: u64) -> Arc<Budget> {
+        self.parent.as_ref().unwrap_or(self).child(name, limit)
+    }
+
     /// All of this budget, for those who get nothing where less than `headroom` bytes of it would stay free.
     pub fn leaving(self: &Arc<Self>, headroom: u64) -> Arc<Budget> {
         Arc::new(Budget { leaves: headroom, ..Budget::new(self.name, self.limit, Some(Arc::clone(self))) })

@@ -1,6 +1,7 @@
 //! Content encodings, and a response's bytes on their way out: ClickHouse's frames, then an encoding.
 
 use crate::compress::{Method, compress};
+use lz4_flex::frame::{BlockSize, FrameInfo};
 use olly_query::expr::turn::apart;
 use olly_types::budget::{Budget, Reservation};
 use olly_types::{Code, Error, Result};
@@ -114,15 +115,19 @@ coders! {
     bzip2::write::BzEncoder<Vec<u8>>: |w| w.finish();
 }
 
-/// Brotli's window, as a power of two: 4 MiB.
-const BROTLI_WINDOW: u32 = 22;
+/// Brotli's window, as a power of two: 1 MiB. Its memory grows with that.
+const BROTLI_WINDOW: u32 = 20;
+/// As ClickHouse's. Left to itself the encoder has blocks of up to 4 MiB, and two buffers for them.
+const LZ4_BLOCKS: BlockSize = BlockSize::Max256KB;
 
 fn coder(encoding: Encoding, level: u32) -> io::Result<Box<dyn Coder>> {
     let (out, nine) = (Vec::new(), level.clamp(1, 9));
     Ok(match encoding {
         Encoding::Zstd => Box::new(zstd::stream::write::Encoder::new(out, level.clamp(1, 22) as i32)?),
         Encoding::Brotli => Box::new(brotli::CompressorWriter::new(out, 4096, nine, BROTLI_WINDOW)),
-        Encoding::Lz4 => Box::new(lz4_flex::frame::FrameEncoder::new(out)),
+        Encoding::Lz4 => {
+            Box::new(lz4_flex::frame::FrameEncoder::with_frame_info(FrameInfo::new().block_size(LZ4_BLOCKS), out))
+        }
         Encoding::Snappy => Box::new(snap::write::FrameEncoder::new(out)),
         Encoding::Gzip => Box::new(flate2::write::GzEncoder::new(out, flate2::Compression::new(nine))),
         Encoding::Deflate => Box::new(flate2::write::ZlibEncoder::new(out, flate2::Compression::new(nine))),
@@ -131,21 +136,16 @@ fn coder(encoding: Encoding, level: u32) -> io::Result<Box<dyn Coder>> {
     })
 }
 
-/// The memory that an encoder takes for its window and its tables; none where that is a few MiB at most. By zstd's `clevels.h`, the
-/// presets in xz(1), and brotli's hashers.
+/// The memory that an encoder takes for its window and its tables: what the allocator counted of each level, rounded up to MiB.
 fn working_bytes(encoding: Encoding, level: u32) -> u64 {
-    let mib = match (encoding, level) {
-        (Encoding::Zstd, 4..=8) | (Encoding::Bzip2, 5..) | (Encoding::Xz, ..=1) => 10,
-        (Encoding::Xz, 2) => 17,
-        (Encoding::Zstd, 9..=11) | (Encoding::Brotli, 4..=8) | (Encoding::Xz, 3) => 32,
-        (Encoding::Brotli, 9..) | (Encoding::Xz, 4) => 48,
-        (Encoding::Zstd, 12..=19) | (Encoding::Xz, 5 | 6) => 96,
-        (Encoding::Zstd, 20) | (Encoding::Xz, 7) => 196,
-        (Encoding::Zstd, 21) | (Encoding::Xz, 8) => 388,
-        (Encoding::Zstd, 22..) | (Encoding::Xz, 9..) => 772,
-        _ => 0,
+    let from_level_1: &[u64] = match encoding {
+        Encoding::Zstd => &[2, 3, 4, 5, 6, 6, 8, 8, 15, 25, 25, 45, 37, 53, 69, 37, 57, 58, 90, 194, 386, 834],
+        Encoding::Brotli => &[4, 4, 4, 8, 10, 14, 18, 26, 44],
+        Encoding::Xz => &[9, 17, 32, 48, 94, 94, 186, 370, 674],
+        Encoding::Bzip2 => &[2, 2, 3, 4, 5, 5, 6, 7, 8],
+        Encoding::Lz4 | Encoding::Snappy | Encoding::Gzip | Encoding::Deflate => &[1],
     };
-    mib << 20
+    from_level_1[(level as usize).clamp(1, from_level_1.len()) - 1] << 20
 }
 
 /// Bytes that are encoded on the thread that has them. More would keep it from its other connections, at high levels for seconds.

@@ -146,7 +146,7 @@ impl RowStream {
     /// A new part of the server's memory, for a result that is encoded or held back: as in ClickHouse, whether a query fits its own
     /// limit does not depend on how its client takes it.
     pub fn memory_beside(&self) -> Arc<Budget> {
-        self.finish.as_ref().map_or(&self.memory, |finish| &finish.shared.budget).child("for an answer", u64::MAX)
+        self.memory.sibling("for an answer", u64::MAX)
     }
     /// The query's place in the process list, until its last row is made.
     pub fn place(&self) -> Weak<QueryGuard> {
