@@ -54,9 +54,13 @@ pub(super) fn as_stored_key(key: &Type, x: &Expr, context: &EvalContext) -> Resu
 /// `m[x]` wraps an integer or a day to the type of the keys, as ClickHouse does. None where that changes no value.
 fn as_key(key: &Type, x: &Expr, context: &EvalContext) -> Result<Option<Expr>> {
     let shape = match (key.base(), x.ty.base()) {
-        (Type::Date, Type::Date32) => {
+        (Type::Date, own) if *own == Type::Date32 || int_shape(own).is_some() => {
             let days = call_named("toUInt16", vec![x.clone()], context)?;
             return call_named("toDate", vec![days], context).map(Some);
+        }
+        (Type::DateTime(_), own) if int_shape(own).is_some() => {
+            let seconds = call_named("toUInt32", vec![x.clone()], context)?;
+            return call_named("toDateTime", vec![seconds], context).map(Some);
         }
         (Type::Enum8(_), _) => int_shape(&Type::Int8),
         (Type::Enum16(_), _) => int_shape(&Type::Int16),
