@@ -439,8 +439,18 @@ impl Binder<'_> {
         if let Some(scan) = source.scan.as_ref().filter(|_| !all) {
             plan = super::select::filter(plan, self.was_written(scan, &schema, id)?, "WHERE")?;
         }
+        let scan = source.scan.clone();
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(source);
+        // Older rows get their default in the other type at once, where NULL may be a value that it is not in the present one.
+        if let Some(scan) = scan.filter(|_| all && ty.is_nullable())
+            && let Some(column) = schema.column(id).filter(|c| schema.is_young(c) && !c.ty.is_nullable())
+            && let Some(text) = &column.default
+        {
+            let default = self.stored_default(&schema, 0, &column.name, text, &mut scope)?;
+            let asked = vec![self.was_written(&scan, &schema, id)?, call_named("isNotNull", vec![default], context)?];
+            plan = super::select::filter(plan, call_named("or", asked, context)?, "WHERE")?;
+        }
         // A session's Memory table shows its marks while it is altered.
         let since = schema.column(id).and_then(|c| c.since);
         if let Some(mark) = readable(&schema).position(|c| Some(c.id) == since) {
