@@ -178,23 +178,16 @@ impl<T: Height> Points<T> {
         }
         let span = to.saturating_sub(from);
         let span = if span < spec.last { span + 1 } else { span };
-        let mut bars: Vec<(T, u64)> = vec![(T::default(), 0); spec.width];
-        for (x, y) in self.sums.range(from..=to) {
-            let place = (spec.width as f64 / span as f64 * x.saturating_sub(from) as f64) as usize;
-            if let Some((sum, n)) = bars.get_mut(place.min(spec.width - 1)) {
-                match sum.sum(*y, spec.most) {
-                    Some(more) => (*sum, *n) = (more, *n + 1),
-                    // What ClickHouse shows then depends on the order in its table of points.
-                    None => {
-                        return Err(Error::unsupported(
-                            "sparkbar of y whose sums are beyond their type (convert y to UInt64)",
-                        ));
-                    }
-                }
+        let place = |x: i128| (spec.width as f64 / span as f64 * x.saturating_sub(from) as f64) as usize;
+        let mut points: Vec<(usize, T)> =
+            self.sums.range(from..=to).map(|(x, y)| (place(*x).min(spec.width - 1), *y)).collect();
+        let mut heights = vec![T::default(); spec.width];
+        for own in points.chunk_by_mut(|a, b| a.0 == b.0) {
+            let Some(&(at, _)) = own.first() else { continue };
+            if let Some(height) = heights.get_mut(at) {
+                *height = height_of(own, spec.most)?;
             }
         }
-        let heights: Vec<T> =
-            bars.into_iter().map(|(sum, n)| if n > 0 { sum.mean(n, spec.most) } else { sum }).collect();
         let top = heights.iter().filter(|h| !h.is_nan()).fold(T::default(), |top, h| if *h > top { *h } else { top });
         if top <= T::default() {
             return Ok(String::new());
@@ -204,6 +197,33 @@ impl<T: Height> Points<T> {
         };
         Ok(heights.iter().map(bar).collect())
     }
+}
+
+/// The mean y of the points of one bar.
+fn height_of<T: Height>(points: &mut [(usize, T)], most: i128) -> Result<T> {
+    let (sum, n) = fitting(points.iter().map(|(_, y)| *y), most);
+    if n == points.len() as u64 {
+        return Ok(sum.mean(n, most));
+    }
+    // ClickHouse divides the type's largest number by how many had fitted, in the order of its hash table. No order fits more than the
+    // ascending one, nor fewer than the reverse.
+    points.sort_unstable_by(|a, b| a.1.order(&b.1));
+    let ys = || points.iter().map(|(_, y)| *y);
+    let [least, largest] = [fitting(ys(), most), fitting(ys().rev(), most)].map(|(_, n)| T::most(most).mean(n, most));
+    if least != largest {
+        return Err(Error::unsupported("sparkbar of y whose sums are beyond their type (convert y to UInt64)"));
+    }
+    Ok(least)
+}
+
+/// The sum of as many of the first as their type holds together, and how many these are.
+fn fitting<T: Height>(ys: impl Iterator<Item = T>, most: i128) -> (T, u64) {
+    let (mut sum, mut n) = (T::default(), 0);
+    for y in ys {
+        let Some(more) = Height::sum(sum, y, most) else { break };
+        (sum, n) = (more, n + 1);
+    }
+    (sum, n)
 }
 
 impl<T: Height> Group for Points<T> {
