@@ -65,7 +65,7 @@ impl Sides {
             && let Type::Map(key, value) = map.unnamed()
         {
             let key = key.without_low_cardinality().clone();
-            if !is_key(&key) || matches!(key, Type::DateTime64(..)) {
+            if !is_key(key.unnamed()) || matches!(key.unnamed(), Type::DateTime64(..)) {
                 return wrong(format!("Map key type {key} is not supported by combinator Map"));
             }
             let result = Type::map(key.clone(), of_value(value)?);
@@ -81,7 +81,7 @@ impl Sides {
         let Some((key, values)) = elements(types).filter(|_| takes_arrays) else {
             return wrong(format!("Aggregate function {}Map requires map as argument", inner.name()));
         };
-        let plain = without_null(&key);
+        let plain = without_null(&key).without_names();
         let of_keys = match &plain {
             Type::Tuple(all) => !all.is_empty() && all.iter().all(|(_, ty)| is_key(ty)),
             Type::Array(item) => is_key(&without_null(item)),
