@@ -22,7 +22,7 @@ const OF_FIRST_SIMPLE: &[&str] = &[
     "translateUTF8", "basename", "firstLine", "soundex", "naturalSortKey", "normalizeQuery", "normalizeQueryKeepNames",
     "normalizeUTF8NFC", "normalizeUTF8NFD", "normalizeUTF8NFKC", "normalizeUTF8NFKD", "normalizeUTF8NFKCCasefold",
     "removeDiacriticsUTF8", "decodeHTMLComponent", "decodeXMLComponent", "encodeXMLComponent", "extractTextFromHTML",
-    "nullIf", "toNullable", "arrayTranspose",
+    "nullIf", "toNullable", "arrayTranspose", "mapPopulateSeries",
 ];
 
 /// Of these, those that do not run over the dictionary of a LowCardinality.
@@ -65,6 +65,9 @@ pub(super) fn taken_off(function: &Function, args: &mut [Expr]) -> Option<Type> 
             common_type(&args.iter().map(|e| e.ty.clone()).collect::<Vec<_>>()).ok()
         }
         ("arrayFold", [.., initial]) => Some(initial.ty.clone()),
+        ("mapPopulateSeries", [keys, values, ..]) if matches!(keys.ty.unnamed(), Type::Array(_)) => {
+            Some(Type::tuple([keys.ty.clone(), values.ty.clone()]))
+        }
         ("range", [first, ..]) if args.iter().all(|a| a.ty.base() == first.ty.base()) => {
             first.ty.simple().map(|item| Type::array(item.clone()))
         }
@@ -96,7 +99,8 @@ fn keeps_first(function: &Function, first: &Expr, args: &[Expr]) -> bool {
     }
 }
 
-/// The type of a result under the name that `named` has, where it is of that type or may be NULL instead; of an array its items'.
+/// The type of a result under the name that `named` has, where it is of that type or may be NULL instead; of an array its items',
+/// of a tuple its elements'.
 pub(super) fn given_back(named: Type, result: &Type) -> Option<Type> {
     match (named.simple(), result) {
         (Some(simple), _) if simple.unnamed() == result => Some(simple.clone()),
@@ -106,6 +110,10 @@ pub(super) fn given_back(named: Type, result: &Type) -> Option<Type> {
         }
         (None, Type::Array(item)) if matches!(&named, Type::Array(own) if own.without_simple() == **item) => {
             Some(named)
+        }
+        (None, Type::Tuple(_)) if let Type::Tuple(own) = &named => {
+            let plain = Type::Tuple(own.iter().map(|(name, ty)| (name.clone(), ty.without_simple())).collect());
+            (plain == *result).then(|| named.clone())
         }
         _ => (named.is_named() && named.unnamed() == result).then_some(named),
     }

@@ -141,7 +141,7 @@ fn series_of(types: &[&Type]) -> Result<(Type, Type, usize)> {
     }
     for ty in [key.without_low_cardinality(), value.without_low_cardinality()].into_iter().chain(types.get(n).copied())
     {
-        if !wide::is_integer(ty) || *ty == Type::Bool {
+        if !wide::is_integer(ty.unnamed()) || *ty.unnamed() == Type::Bool {
             let text =
                 format!("Function {name} key argument should be of signed or unsigned integer type. Actual type {ty}");
             return Err(Error::new(Code::IllegalTypeOfArgument, text));
@@ -171,7 +171,7 @@ fn shifted(integers: &ArrayRef, ty: &Type) -> Result<Vec<i256>> {
 
 fn series(call: &Call<'_>) -> Result<ArrayRef> {
     let (key_type, value_type, n) = series_of(&call.types.iter().collect::<Vec<_>>())?;
-    let (key, value) = (key_type.without_low_cardinality(), value_type.without_low_cardinality());
+    let (key, value) = (key_type.without_low_cardinality().unnamed(), value_type.without_low_cardinality().unnamed());
     let first = call.array(0)?;
     let (offsets, keys, values) = if n == 1 {
         let (keys, values) = entries(first.as_map());
