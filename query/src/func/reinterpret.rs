@@ -75,7 +75,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value's little-endian bytes.",
         examples: &["SELECT hex(reinterpretAsFixedString(97))"],
         infer: |a| {
-            bytes_of_type(a, "reinterpretAsFixedString")?;
+            bytes_for_text(a, "reinterpretAsFixedString")?;
             let width = width_of(&a[0].ty).ok_or_else(|| illegal(&a[0].ty, "reinterpretAsFixedString"))?;
             Ok(Type::FixedString(width as u32))
         },
@@ -101,10 +101,10 @@ fn reinterpreted_type(args: &[Arg]) -> Result<Type> {
     if matches!(from, Type::Array(_)) {
         return if to == Type::String { text_type(args, "reinterpret") } else { Err(illegal(from, "reinterpret")) };
     }
-    if *from == Type::Ipv4 && !to.is_string() {
+    if matches!(from, Type::Ipv4 | Type::Ipv6) && !to.is_string() {
         return Err(illegal(from, "reinterpret"));
     }
-    bytes_of_type(args, "reinterpret")?;
+    bytes_for_text(args, "reinterpret")?;
     let known = match &to {
         Type::FixedString(_) => *from != Type::String,
         Type::String | Type::Date | Type::DateTime(_) | Type::DateTime64(..) | Type::Uuid => true,
@@ -115,7 +115,7 @@ fn reinterpreted_type(args: &[Arg]) -> Result<Type> {
 
 /// Of a value as a String, also of an array.
 fn text_type(args: &[Arg], name: &str) -> Result<Type> {
-    let Type::Array(item) = &args[0].ty else { return bytes_of_type(args, name).map(|()| Type::String) };
+    let Type::Array(item) = &args[0].ty else { return bytes_for_text(args, name).map(|()| Type::String) };
     let item = item.without_low_cardinality();
     if is_element(item) || item.is_enum() { Ok(Type::String) } else { Err(illegal(&args[0].ty, name)) }
 }
@@ -143,6 +143,11 @@ fn text(call: &Call<'_>) -> Result<ArrayRef> {
         each.by_ref().take((to - from) as usize).for_each(|bytes| out.extend_from_slice(bytes));
         Ok(())
     })
+}
+
+/// As [`bytes_of_type`], and an IPv6, whose bytes ClickHouse gives as a text alone.
+fn bytes_for_text(args: &[Arg], name: &str) -> Result<()> {
+    if args[0].ty == Type::Ipv6 { Ok(()) } else { bytes_of_type(args, name) }
 }
 
 pub(super) fn bytes_of_type(args: &[Arg], name: &str) -> Result<()> {
