@@ -1,4 +1,4 @@
-"""Readers that take all memory, all places of queries or the listeners' threads: writes and probes go on."""
+"""Readers that take all memory or all places of queries: they stay within the budget, and writes go on."""
 import contextlib
 import itertools
 
@@ -93,18 +93,6 @@ def test_what_readers_keep_leaves_room_to_writes(own):
         until(lambda: code_of(server, "INSERT INTO t VALUES (1)") == 0, what=f"INSERT {number}")
     assert server.query("SELECT count() FROM otel_logs") == "200000\n"
     assert server.peak_mib() < 256 * 12 // 10
-
-
-def test_answers_that_are_held_back_leave_the_threads_to_probes(own):
-    """They have no end, and are packed so well that they stay held back."""
-    server = own().start()
-    sql = "SELECT repeat('x', 100000) FROM system.numbers"
-    with contextlib.ExitStack() as stack:
-        for _ in range(30):
-            stack.enter_context(connect(server, "clickhouse-http", request(sql, "wait_end_of_query=1", "zstd")))
-        until(lambda: fill(server, "running_queries") == 0.3, what="thirty answers")
-        for _ in range(10):
-            assert server.console("/health")[0] == 200
 
 
 @pytest.mark.parametrize("encoding, level", [("br", 1), ("br", 5), ("lz4", 1), ("zstd", 3)])

@@ -73,6 +73,22 @@ impl BlockSource for Blocks {
     }
 }
 
+/// Has a block whenever it is asked, until a task that it spawns has run, or for a thousand blocks.
+#[derive(Default)]
+struct Busy {
+    blocks: u32,
+    other: Option<tokio::task::JoinHandle<()>>,
+}
+
+#[async_trait]
+impl BlockSource for Busy {
+    async fn next(&mut self) -> Result<Option<Block>> {
+        self.blocks += 1;
+        let has_run = self.other.get_or_insert_with(|| tokio::spawn(async {})).is_finished();
+        Ok((!has_run && self.blocks <= 1000).then(|| numbers(1)))
+    }
+}
+
 struct Store(Arc<Mutex<Vec<Block>>>, u64);
 
 #[async_trait]
@@ -139,6 +155,9 @@ impl Backend for Fake {
         }
         if sql.starts_with("CREATE") {
             return Ok(Execution::Done(Done::default()));
+        }
+        if sql.contains("busy") {
+            return Ok(Execution::Rows(RowStream::from_source(numbers(1).header(), Box::<Busy>::default())));
         }
         let (blocks, end) = if sql.contains("nowhere") {
             return Err(Error::new(Code::UnknownTable, "Table default.nowhere does not exist"));

@@ -64,6 +64,13 @@ async fn health_and_hints() {
     assert!(head.starts_with("http/1.1 411") && String::from_utf8_lossy(&body).starts_with("Code: 381."), "{head}");
 }
 
+/// Thirty such answers kept /health waiting for seconds. This runtime has one thread.
+#[tokio::test]
+async fn an_answer_that_is_held_back_leaves_its_thread_to_others() {
+    let (_, rows) = post(&start(&[]).await, "/?wait_end_of_query=1", "", b"SELECT * FROM busy").await;
+    assert_eq!(rows, "0\n0\n");
+}
+
 /// A client that sends all of its body before it listens sees why it was refused.
 #[tokio::test]
 async fn a_refused_body_is_heard_out() {
