@@ -202,6 +202,20 @@ def test_blocks_follow_values_that_have_no_rows(client, end):
     assert client.execute("SELECT sum(a) FROM t") == [(3,)]
 
 
+@pytest.mark.parametrize("end, rows", [("TSV\n\n", [("",)]), ("LineAsString\n \n", [(" ",)]), ("JSONEachRow\n\n ", [])])
+def test_blanks_in_the_text_are_data(client, end, rows):
+    """The rows are chDB's. The server waited for blocks, and the client for the end."""
+    client.execute("CREATE TABLE t (s String) ENGINE = Memory")
+    client.execute(f"INSERT INTO t FORMAT {end}")
+    assert client.execute("SELECT s FROM t") == rows
+
+
+@pytest.mark.parametrize("end", ["TSV \n", "Native\n\n  ", "Values\n\n  "])
+def test_blocks_follow_blanks_that_are_no_data(client, end):
+    client.execute("CREATE TABLE t (s String) ENGINE = Memory")
+    assert client.execute(f"INSERT INTO t FORMAT {end}", [("a",)]) == 1
+
+
 def test_unknown_settings_are_named(client):
     with pytest.raises(errors.ServerException) as raised:
         client.execute("SELECT 1 SETTINGS no_such_setting = 1")

@@ -19,7 +19,10 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let mut events = Events::new(self.revision, true, &self.service.backend.facts().host_name);
         let (counters, memory) = (Arc::clone(&sink.counters), Arc::clone(sink.memory()));
         let started = self.service.backend.uptime();
-        let inline = sink.inline.clone().and_then(|r| sql.get(r)).filter(|b| !b.trim_ascii().is_empty());
+        // Blanks may be rows, as of TSV, and their sender has no blocks. Behind the two formats that announce blocks they are none.
+        let announces = |name: &str| name.eq_ignore_ascii_case("Values") || name.eq_ignore_ascii_case("Native");
+        let is_padding = |text: &[u8]| text.trim_ascii().is_empty() && sink.format.as_deref().is_none_or(announces);
+        let inline = sink.inline.clone().and_then(|r| sql.get(r)).filter(|b| !b.is_empty() && !is_padding(b));
         // clickhouse-client sends the rows of `input()` as blocks, also where it has left them in the text (under `async_insert`).
         let follows = sink.table.is_none() && self.is_official;
         if let Some(data) = inline.filter(|_| !follows) {
