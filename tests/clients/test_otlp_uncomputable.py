@@ -165,6 +165,7 @@ def test_no_alter_takes_a_column_from_under_a_view(own, service):
     ("EXCHANGE TABLES target AND other", "EXCHANGE TABLES target AND other"),
     ("ALTER TABLE other MODIFY COLUMN n MATERIALIZED [1], ADD COLUMN m UInt8; EXCHANGE TABLES target AND other", "EXCHANGE TABLES target AND other"),
     ("ALTER TABLE target ADD CONSTRAINT c CHECK n + 1", "ALTER TABLE target DROP CONSTRAINT c"),
+    ("ALTER TABLE otel_logs ADD CONSTRAINT c CHECK length(Body)", "ALTER TABLE otel_logs DROP CONSTRAINT c"),
     ("CREATE TABLE front AS target ENGINE = Distributed(default, default, other); CREATE MATERIALIZED VIEW far TO front AS SELECT 1 AS n FROM otel_logs", "DROP VIEW far"),
     ("CREATE TABLE front (n UInt8, m UInt8 DEFAULT dictHas('e', toString(n))) ENGINE = Buffer(default, target, 1, 1, 1, 1, 1, 1, 1);"
      "CREATE MATERIALIZED VIEW far TO front AS SELECT 1 AS n FROM otel_logs; DETACH DICTIONARY e", "DROP VIEW far"),
@@ -288,7 +289,7 @@ def test_what_fails_for_any_row_refuses_the_request(own, service):
     server = own().start()
     server.query("ALTER TABLE otel_logs ADD CONSTRAINT odd CHECK length(Body)")
     status, answer, _ = post(server, "/v1/logs", logs(service, time.time_ns()).SerializeToString())
-    assert status == 400 and b"does not return a value of type UInt8" in answer, answer
+    assert status == 503 and b"does not return a value of type UInt8" in answer, answer
 
 
 def test_the_times_of_traces_are_those_of_the_spans_that_are_stored(own):

@@ -10,8 +10,8 @@ use super::storable::Storable;
 use super::views::{Followers, are_followed, has_all_columns, weigh, with_rows_of_views};
 use super::write::stored;
 use crate::ddl::{inputs_beside, key_reads, terms_of_ttl, ttl_may_fail, would_expire};
-use crate::engine::Engine;
 use crate::engine::execute::server_env;
+use crate::engine::{Block, Engine};
 use crate::exec::{Ending, QueryEnv};
 use crate::sql::display::format_expr;
 use arrow::array::BooleanArray;
@@ -152,9 +152,10 @@ pub(super) fn is_of_definition(e: &Error, without_rows: impl FnOnce() -> Result<
     !e.is_cut_short() && without_rows().is_err_and(|own| own.code == e.code)
 }
 
-/// Fails where a default or a constraint of a table has no meaning.
+/// Fails where a default or a constraint of a table has no meaning, or fails for no rows too.
 pub(super) fn completes(env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Result<()> {
-    Completer::new(env, Arc::clone(table)).map(drop)
+    let none = Block { columns: Vec::new(), rows: 0 };
+    Completer::new(env, Arc::clone(table))?.complete(env, &none.into()).map(drop)
 }
 
 /// The view of the Collector's exporter whose rows a decoder makes itself ([`Derive`]).
