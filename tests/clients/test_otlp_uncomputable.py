@@ -171,6 +171,8 @@ def test_no_alter_takes_a_column_from_under_a_view(own, service):
      "CREATE MATERIALIZED VIEW far TO front AS SELECT 1 AS n FROM otel_logs; DETACH DICTIONARY e", "DROP VIEW far"),
     ("CREATE MATERIALIZED VIEW joins ENGINE = Memory AS SELECT n FROM otel_logs LEFT JOIN (SELECT k, toUInt8(k) AS n FROM words) AS known ON Body = k;"
      "INSERT INTO words VALUES ('hello')", "TRUNCATE words"),
+    ("CREATE MATERIALIZED VIEW pairs ENGINE = Memory AS SELECT n FROM otel_logs CROSS JOIN (SELECT toUInt8(k) AS n FROM words) AS known;"
+     "INSERT INTO words VALUES ('hello')", "TRUNCATE words"),
     ("INSERT INTO words VALUES ('a'); CREATE MATERIALIZED VIEW shares ENGINE = Memory AS SELECT (SELECT intDiv(10, count()) FROM words) AS n FROM otel_logs;"
      "TRUNCATE words", "INSERT INTO words VALUES ('a')"),
     ("CREATE MATERIALIZED VIEW back TO target AS SELECT n FROM target", "DROP VIEW back"),

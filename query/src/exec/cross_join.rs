@@ -127,6 +127,8 @@ impl Pairs {
     async fn next_batch(&mut self) -> DfResult<Option<RecordBatch>> {
         let all = self.kept.rows.num_rows();
         if all == 0 {
+            // Such a trial is to find what fails on the other side.
+            while self.env.is_trial_of_view && self.streamed.try_next().await?.is_some() {}
             return Ok(None);
         }
         let mut at = match self.open.take() {
