@@ -403,6 +403,24 @@ def test_of_an_insert_and_a_drop_if_empty_one_is_refused(slow, statements, codes
     assert in_line(*statements, ahead="INSERT INTO ahead VALUES ('{}')") == codes
 
 
+@pytest.mark.parametrize("empties", ["DROP", "TRUNCATE"])
+@pytest.mark.parametrize("brings", ["t ATTACH PARTITION tuple()", "t ATTACH PARTITION tuple() FROM a", "t REPLACE PARTITION tuple() FROM a", "a MOVE PARTITION tuple() TO TABLE t"])
+def test_if_empty_counts_the_partitions_that_are_on_their_way(server, db, brings, empties):
+    for table in "at":
+        db.query(f"CREATE TABLE {table} ENGINE = MergeTree ORDER BY k AS SELECT 1 AS k")
+    db.query("ALTER TABLE t DETACH PARTITION tuple()")
+    holds = "ALTER TABLE t DELETE WHERE k IN (SELECT c + 100 FROM file('arrivals.csv', CSV, 'c UInt8'))"
+    with ThreadPoolExecutor(3) as pool, held_file(server, "arrivals.csv") as is_read:
+        first = pool.submit(apart, server, holds, db.database)
+        is_read()
+        brought, emptied = (queued(pool, server, sql, db.database) for sql in (f"ALTER TABLE {brings}", f"{empties} TABLE IF EMPTY t"))
+    first.result()
+    brought.result()
+    with pytest.raises(QueryError, match="TABLE_NOT_EMPTY"):
+        emptied.result()
+    assert db.query("SELECT k FROM t") == "1\n"
+
+
 OF_NOTHING = "(k UInt64, v UInt8) PRIMARY KEY k SOURCE(NULL()) LAYOUT(HASHED()) LIFETIME(0)"
 LOOKS = "a UInt8 DEFAULT dictHas('d', k)"
 

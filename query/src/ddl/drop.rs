@@ -1,5 +1,6 @@
 //! DROP, DETACH and TRUNCATE of tables and databases, and the end of a table that another one replaces.
 
+use super::alter::ATTEMPTS;
 use super::at_stake::{droppable, kept_empty, truncatable};
 use super::turns::{self, Subject, Turn};
 use super::{dependents, holder, is_system, propose, replica, show};
@@ -120,6 +121,29 @@ fn truncate_database(env: &Arc<QueryEnv>, d: &ast::DropStatement, database: &str
     meant.iter().try_for_each(|own| truncate(env, own))
 }
 
+/// The table that has a name when a statement has its turns, and these.
+fn in_turn(
+    env: &QueryEnv,
+    d: &ast::DropStatement,
+    named: impl Fn() -> Option<Arc<TableSchema>>,
+) -> Result<(Option<Arc<TableSchema>>, Vec<Turn>)> {
+    let to_stay_empty = |table: Option<&Arc<TableSchema>>| {
+        table.filter(|_| d.if_empty).map(|table| holder(env, table).map(|own| own.id)).transpose()
+    };
+    for _ in 0..ATTEMPTS {
+        let awaited = to_stay_empty(named().as_ref())?;
+        // TRUNCATE goes by the table's id, and may wait long for a mutation.
+        let names = (d.action != DropAction::Truncate).then_some(Subject::Names);
+        let subjects = awaited.map(Subject::Arrivals).into_iter().chain(names);
+        let held = subjects.map(|subject| turns::wait(env, subject)).collect::<Result<Vec<_>>>()?;
+        let found = named();
+        if to_stay_empty(found.as_ref())? == awaited {
+            return Ok((found, held));
+        }
+    }
+    Err(Error::retry(Code::Aborted, "The table was replaced again and again. Try again"))
+}
+
 fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, name: &ast::TableName) -> Result<()> {
     let table = &name.name.value;
     if name.database.is_none()
@@ -146,9 +170,7 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
     if is_system(&db) {
         return Err(Error::new(Code::TableIsReadOnly, "Tables of database system cannot be dropped"));
     }
-    // TRUNCATE goes by the table's id, and may wait long for a mutation.
-    let _turn = (action != DropAction::Truncate).then(|| turns::wait(env, Subject::Names)).transpose()?;
-    let found = env.shared.catalog.table(&db, table).filter(|_| !d.temporary);
+    let (found, _turns) = in_turn(env, d, || env.shared.catalog.table(&db, table).filter(|_| !d.temporary))?;
     let Some(schema) = found else {
         return if d.if_exists { Ok(()) } else { Err(unknown_table(env, &db, table)) };
     };

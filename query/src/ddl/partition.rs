@@ -10,6 +10,7 @@ use super::mutate::{Meant, meant, wait, with_rows};
 use super::projection::projection_text;
 use super::readers::identifies_rows;
 use super::staged::Staged;
+use super::turns::{self, Subject};
 use super::which::which;
 use crate::bind::changed::Placed;
 use crate::bind::table::find_table;
@@ -126,7 +127,10 @@ pub(super) fn command(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &A
             change(env, &own, partition, PartitionChange::DropDetached)
         }
         DetachPartition { partition } => change(env, &own, partition, PartitionChange::Detach),
-        AttachPartition { partition, from: None } => change(env, &own, partition, PartitionChange::Attach),
+        AttachPartition { partition, from: None } => {
+            let _turn = turns::wait(env, Subject::Arrivals(own.id))?;
+            change(env, &own, partition, PartitionChange::Attach)
+        }
         AttachPartition { partition, from: Some(from) } => {
             let from = source(env, from, &own)?;
             copy(env, &from, &own, partition, How::Attach)
@@ -412,6 +416,7 @@ fn copy(
     if *partition == ast::Partition::All && how != How::Attach {
         return Err(not_all());
     }
+    let _turn = turns::wait(env, Subject::Arrivals(into.id))?;
     if how == How::Replace {
         droppable(env, into, &which(env, into, partition)?)?;
     }

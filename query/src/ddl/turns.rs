@@ -24,6 +24,8 @@ pub(crate) enum Subject {
     ReplicaPath(String),
     /// An ALTER that others overtake begins anew, and not for ever.
     Definition(TableId),
+    /// To bring partitions to a table, or to find that it has no rows and act on that: these rows pass no hold of its writes.
+    Arrivals(TableId),
     /// To make, alter, rename or drop a table. The catalog goes by names, and knows nothing of what one table needs of another: what
     /// a statement has found of these must be true still, also behind other DDL. What may take long is done before: see [`Seen`].
     Names,
