@@ -9,7 +9,7 @@ use olly_env::Env;
 use olly_types::{Code, Error, GroupId, NodeId, Result};
 
 use crate::catalog_machine::{CatalogMachine, Published};
-use crate::identity::{Identity, disk_error, group_dir};
+use crate::identity::{Identity, check_new, disk_error, group_dir};
 use crate::types::{self, StoredMembership};
 
 /// What was looked at and found.
@@ -28,7 +28,7 @@ pub struct CheckReport {
 /// Checks the data folder that `env` has as its root. No node may run on it: the caller holds its `LOCK`.
 ///
 /// # Errors
-/// The disk's; damage is no error but a finding.
+/// The disk's, and for a folder that holds nothing yet; damage is no error but a finding.
 pub fn check_folder(env: &Env) -> Result<CheckReport> {
     let mut report = CheckReport::default();
     let identity = match Identity::read(env) {
@@ -59,6 +59,11 @@ pub fn check_folder(env: &Env) -> Result<CheckReport> {
     let lacks = match identity {
         _ if !report.damage.is_empty() => None,
         None if log.records > 0 => Some("IDENTITY: no such file, but the log holds records"),
+        None if check_new(env).is_ok() => {
+            let text = "IDENTITY: no such file, and nothing is stored here. The first start was ended early, and the next \
+                        one makes the folder anew; or this is only the beginning of a copy";
+            return Err(Error::new(Code::BadArguments, text));
+        }
         None => Some("IDENTITY: no such file; this is no data folder, or not all of one"),
         Some(_) => (log.segments == 0).then_some("wal: expected a log, got no segment"),
     };

@@ -316,6 +316,18 @@ def test_the_beginning_of_a_copy_is_no_backup(stopped, tmp_path):
     assert code != 0 and "expected a log, got no segment" in said, said
 
 
+def test_a_first_start_that_was_ended_early_leaves_no_damage(own):
+    server = own()
+    obstacle = server.data / "IDENTITY.tmp"
+    obstacle.mkdir(parents=True)
+    assert subprocess.run(server.command(), capture_output=True, timeout=60).returncode == 1
+    obstacle.rmdir()
+    code, said = check(server.data)
+    assert code == 1 and "nothing is stored here" in said and "damage" not in said.replace(str(server.data), "").lower(), said
+    assert server.start().stop() == 0
+    assert check(server.data)[0] == 0
+
+
 def test_a_folder_of_another_format_is_refused_and_left_alone(stopped):
     identity = stopped.data / "IDENTITY"
     identity.write_text(identity.read_text().replace("format 1", "format 2"))
