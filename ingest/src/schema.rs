@@ -2,8 +2,10 @@
 //!
 //! Invariant: the order of a table's columns here is the order in which its decoder gives arrays.
 
+mod blocked;
 mod retention;
 
+pub use blocked::blocked_tables;
 pub(crate) use retention::create_missing;
 pub use retention::{Retention, ensure_schema};
 

@@ -1,6 +1,6 @@
-//! `/health`, `/ready` and `/metrics`, and the cluster listener's identity page.
+//! `/health`, `/ready`, `/ready/otlp` and `/metrics`, and the cluster listener's identity page.
 //!
-//! Invariant: on an address that other machines reach, only `/health` and `/ready` answer those who are no user of tenant 0.
+//! Invariant: on an address that other machines reach, only the first three answer those who are no user of tenant 0.
 
 use crate::auth::OtlpAuth;
 use crate::memory::Watch;
@@ -19,6 +19,7 @@ use olly_ingest::{Authenticator, IngestMetrics};
 use olly_query::engine::{ProcessList, ShownParts};
 use olly_raft::{Identity, Node, ShardOptions};
 use olly_types::budget::Budget;
+use olly_types::port::CatalogView;
 use parking_lot::RwLock;
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -37,6 +38,8 @@ pub struct ConsoleState {
 #[derive(Clone)]
 pub struct Parts {
     pub node: Arc<Node>,
+    /// As tenant 0 sees it: no other tenant's view is to fail a probe.
+    pub catalog: Arc<dyn CatalogView>,
     pub ingest: Arc<IngestMetrics>,
     pub connections: Arc<Connections>,
     pub stalls: Arc<Stalls>,
@@ -95,11 +98,12 @@ pub async fn serve(
     stop: CancellationToken,
 ) {
     let pages = Router::new()
-        .route("/", get(|| async { "OllyStack. See /health, /ready and /metrics.\n" }))
+        .route("/", get(|| async { "OllyStack. See /health, /ready, /ready/otlp and /metrics.\n" }))
         .route("/metrics", get(figures));
     let app = for_operators(pages, &listener, auth)
         .route("/health", get(|| async { "ok\n" }))
         .route("/ready", get(ready))
+        .route("/ready/otlp", get(ready_for_otlp))
         .with_state(state);
     web::serve("console", listener, app, Speaks::Http, Connections::new(places), stop).await;
 }
@@ -112,6 +116,17 @@ async fn ready(State(state): State<Arc<ConsoleState>>) -> Response {
         Some(Err(e)) => refused(e.message),
         None => refused("starting: neither reads nor writes are served yet".into()),
     }
+}
+
+/// Apart from `/ready`: a node that its balancer leaves out for one table loses the other signals too, and the statement that mends it.
+async fn ready_for_otlp(State(state): State<Arc<ConsoleState>>) -> Response {
+    let blocked = state.parts().map(|parts| olly_ingest::schema::blocked_tables(&*parts.catalog)).unwrap_or_default();
+    if blocked.is_empty() {
+        return ready(State(state)).await;
+    }
+    // Everyone may read it, so it has no names that users gave.
+    let why = "detached, not fitting, or with a view whose table is missing. The log and the senders are told which";
+    (StatusCode::SERVICE_UNAVAILABLE, format!("OTLP is refused for {}: {why}\n", blocked.join(", "))).into_response()
 }
 
 async fn figures(State(state): State<Arc<ConsoleState>>) -> Response {
@@ -173,6 +188,7 @@ mod tests {
                 assert_eq!(status(path, "Authorization: Basic ZGVmYXVsdDpzZWNyZXQ=\r\n").await, 200);
             }
             assert_eq!((status("/health", "").await, status("/ready", "").await), (200, 503));
+            assert_eq!(status("/ready/otlp", "").await, 503);
         }
     }
 }

@@ -19,7 +19,7 @@ use olly_query::engine::{CLEAN_UP, Disk, Engine, Facts, ProcessList, Shared, Spa
 use olly_raft::{Node, OpenFiles, Options, ShardOptions};
 use olly_types::budget::Budget;
 use olly_types::port::{Clock, Merges};
-use olly_types::{Code, Error, UnixNanos, limits};
+use olly_types::{Code, Error, TenantId, UnixNanos, limits};
 use std::io::ErrorKind;
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -248,7 +248,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     );
     let otlp_budget = budget.child("OTLP requests", config.memory / 4);
     let otlp = OtlpService::new(
-        Arc::new(engine),
+        Arc::new(engine.clone()),
         node.proposer(),
         node.catalog(),
         Arc::clone(&otlp_budget),
@@ -298,6 +298,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     }
     console_state.ready(Parts {
         node: Arc::clone(&node),
+        catalog: Arc::clone(&engine.of(TenantId(0)).catalog),
         ingest: otlp.metrics(),
         stalls: Arc::clone(&service.stalls),
         otlp_budget,

@@ -131,6 +131,25 @@ def test_a_later_replica_takes_no_rows(own, service):
     assert status == 503 and b"only stands for default.first" in answer, answer
 
 
+@pytest.mark.parametrize("broken, mended", [
+    ("DETACH TABLE otel_logs", "ATTACH TABLE otel_logs"),
+    ("EXCHANGE TABLES otel_logs AND last", "DROP TABLE otel_logs"),
+    ("DETACH TABLE first", "ATTACH TABLE first"),
+    ("DROP TABLE last", "DROP VIEW second"),
+])
+def test_a_probe_tells_that_a_definition_keeps_requests_out(own, service, broken, mended):
+    server = own().start()
+    for sql in ("CREATE TABLE first (Body String) ENGINE = Null", "CREATE TABLE last (Body String) ORDER BY ()",
+                "CREATE MATERIALIZED VIEW v TO first AS SELECT Body FROM otel_logs", "CREATE MATERIALIZED VIEW second TO last AS SELECT Body FROM first"):
+        server.query(sql)
+    request = logs(service, time.time_ns()).SerializeToString()
+    for change, status, told in ((broken, 503, "OTLP is refused for otel_logs: "), (mended, 200, "ready")):
+        server.query(change)
+        probed, text = server.console("/ready/otlp")
+        assert probed == status and text.startswith(told) and server.ready(), text
+        assert post(server, "/v1/logs", request)[0] == status
+
+
 def test_a_view_with_too_many_partitions_is_no_overload(own, service):
     server = own().start()
     server.query("CREATE MATERIALIZED VIEW v ENGINE = MergeTree PARTITION BY Body ORDER BY tuple() AS SELECT Body FROM otel_logs")
