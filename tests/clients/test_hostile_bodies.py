@@ -235,3 +235,14 @@ def test_damaged_packed_batches_end_no_server(shared, codec, form, new):
         ending(shared, f"INSERT INTO t FORMAT {form}", bytes(body))
     assert not [line for line in shared.log if "panicked" in line]
     assert shared.peak_mib() <= PEAK_MIB
+
+
+@pytest.mark.parametrize("start, item", [("", "NULL"), ("/* SQL alone */", "NULL"), ("/* SQL alone */", "''")])
+def test_values_outside_of_an_insert_ask_for_memory(shared, start, item):
+    def count(n):
+        data = f"'([{start}' || repeat($${item},$$, {n}) || 'NULL])'"
+        return f"SELECT count() FROM format(Values, 'a Array(Nullable(FixedString(50000)))', {data}) SETTINGS allow_suspicious_fixed_string_types = 1"
+
+    assert shared.query(count(100)) == "1\n"
+    assert ending(shared, count(12_000)) == NO_MEMORY
+    assert shared.peak_mib() <= PEAK_MIB

@@ -280,6 +280,10 @@ impl Reservation {
     pub fn bytes(&self) -> u64 {
         self.bytes
     }
+    /// What it is held of.
+    pub fn budget(&self) -> &Arc<Budget> {
+        &self.budget
+    }
     /// A reservation of nothing, of the same budget.
     pub fn sibling(&self) -> Reservation {
         Reservation { budget: Arc::clone(&self.budget), bytes: 0 }

@@ -63,17 +63,24 @@ const PIECE: usize = 256 << 10;
 pub(super) struct ValuesFeeder {
     /// None while it works, and after an error.
     rows: Option<Box<ValuesInput>>,
+    /// It knows the memory of its source.
+    begun: bool,
     /// It has all bytes.
     last: bool,
 }
 
 impl ValuesFeeder {
     pub fn new(rows: ValuesInput) -> ValuesFeeder {
-        ValuesFeeder { rows: Some(Box::new(rows)), last: false }
+        ValuesFeeder { rows: Some(Box::new(rows)), begun: false, last: false }
     }
 
     /// The next block, or None at the end.
     pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Given>> {
+        if !std::mem::replace(&mut self.begun, true)
+            && let (Some(rows), Some(memory)) = (&mut self.rows, input.memory())
+        {
+            rows.within(memory.budget());
+        }
         while let Some(rows) = self.rows.take() {
             let (mut rows, block) = rows.next(self.last).await?;
             if block.is_some() || self.last {

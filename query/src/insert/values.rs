@@ -13,7 +13,7 @@ use crate::sql::display::format_expr;
 use crate::sql::insert_values::{Field, ValuesLimits, ValuesReader};
 use crate::sql::rewrite::expand_aliases;
 use arrow::array::BooleanArray;
-use olly_types::budget::Reservation;
+use olly_types::budget::{Budget, Reservation};
 use olly_types::error::tried;
 use olly_types::text::{ColumnBuilder, Cursor, Room, TextOptions, parse_text, read_quoted, to_text};
 use olly_types::ty::Wide;
@@ -112,6 +112,16 @@ impl ValuesInput {
         };
         let (targets, held) = (columns.iter().map(target).collect(), fields.context.memory.empty());
         ValuesInput { fields, reader: ValuesReader::new(limits), targets, by_table, rows: 0, held, room }
+    }
+
+    /// Has a reader of literals ask this memory, before it is given bytes. That of an INSERT keeps its query's.
+    pub fn within(&mut self, memory: &Arc<Budget>) {
+        if self.fields.env.is_some() {
+            return;
+        }
+        self.fields.context.memory = Arc::clone(memory);
+        (self.held, self.room) = (memory.empty(), Room::among_many(memory.empty()));
+        self.targets.iter_mut().for_each(|target| target.builder.within(&self.room));
     }
 
     /// Takes the next bytes of the text.
