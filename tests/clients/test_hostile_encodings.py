@@ -293,3 +293,12 @@ def test_the_encoder_of_an_answer_takes_of_the_budget(own, encoding, level, code
             client.raw(sql, headers={"Accept-Encoding": encoding}, http_zlib_compression_level=level)
         assert (client.headers["content-encoding"], client.headers.get("x-clickhouse-exception-code")) == (encoding, wanted and str(wanted))
     assert server.peak_mib() < BUDGET_MIB
+
+
+@pytest.mark.parametrize("rows, form", [
+    ("repeat(repeat('\\n', 1000000), 15)", "PrettyCompact"), ("if(number = 0, repeat('x', 10000), '') FROM numbers(9999)", "Pretty")],
+    ids=["lines", "padding"])
+def test_a_pretty_table_asks_for_memory(shared, rows, form):
+    settings = {"output_format_pretty_max_rows": 10_000, "output_format_pretty_max_column_pad_width": 10_000, "max_memory_usage": 100 * MIB}
+    assert ending(shared, f"SELECT {rows} FORMAT {form}", b"", "identity", **settings) == NO_MEMORY
+    assert shared.peak_mib() <= PEAK_MIB

@@ -1,10 +1,14 @@
 //! Tables for people: Pretty, PrettyCompact, PrettySpace.
+//!
+//! Invariant: a table may be many times its values, so it asks the [`meter`] for its cells and lines, and with that looks at its
+//! query's end.
 
 use super::FormatOptions;
 use super::pretty_options::{PrettyOptions, Title};
 use super::upright::Vertical;
 use super::write::{Summary, Writer, printers};
 use crate::block::{Block, slice};
+use olly_query::expr::meter;
 use olly_query::func::other::readable_quantity;
 use olly_types::text::{Printer, Style, text_width};
 use olly_types::{Code, Error, Result, Type};
@@ -27,16 +31,19 @@ pub(super) fn right_aligned(ty: &Type) -> bool {
     time || (t.is_number() && *t != Type::Bool) || t.is_decimal() || t.is_wide() || matches!(t, Type::Interval(_))
 }
 
-/// A value's lines, each with its width, as it is written; some go on.
+/// A line of a value, its width, and whether it goes on.
+type Line = (Vec<u8>, usize, bool);
+
+/// A value as it is written.
 struct Cell {
-    lines: Vec<(Vec<u8>, usize, bool)>,
+    lines: Vec<Line>,
     /// The first line as it was.
     first: String,
 }
 
 impl Cell {
     /// `from`: the column at which the value begins.
-    fn new(p: &Printer<'_>, row: usize, o: &PrettyOptions, most: usize, from: usize) -> Cell {
+    fn new(p: &Printer<'_>, row: usize, o: &PrettyOptions, most: usize, from: usize) -> Result<Cell> {
         let mut text = Vec::new();
         if p.is_null(row) && o.ascii {
             text.extend_from_slice(b"NULL")
@@ -44,6 +51,8 @@ impl Cell {
             p.write(row, Style::Raw, &mut text)
         }
         let whole = text.split(|b| o.multiline && *b == b'\n');
+        let count = whole.clone().count();
+        meter::ahead(count * size_of::<Line>() + 2 * text.len())?;
         let first = String::from_utf8_lossy(whole.clone().next().unwrap_or_default()).into_owned();
         // Bytes that are no UTF-8 are written as they are, and take no room.
         let line = |line: &[u8]| {
@@ -64,7 +73,9 @@ impl Cell {
             }
             (line.get(..end).unwrap_or_default().to_vec(), most, true)
         };
-        Cell { lines: whole.map(line).collect(), first }
+        let mut lines = Vec::with_capacity(count);
+        lines.extend(whole.map(line));
+        Ok(Cell { lines, first })
     }
 
     fn width(&self) -> usize {
@@ -118,12 +129,13 @@ impl Pretty {
         let numbers = all.to_string().len() + 2;
         let margin = if o.row_numbers { numbers } else { 0 };
         let (mut names, mut widths) = (Vec::new(), vec![0; columns.len()]);
+        meter::ahead(block.rows * (size_of::<Vec<Cell>>() + columns.len() * size_of::<Cell>()))?;
         let mut cells: Vec<Vec<Cell>> = (0..block.rows).map(|_| Vec::with_capacity(columns.len())).collect();
         // Tabs are measured as if there were row numbers.
         let mut from = numbers + if self.look == Look::Space { 1 } else { 2 };
         for ((column, (name, ..)), w) in columns.iter().zip(&block.columns).zip(&mut widths) {
             for (row, cells) in cells.iter_mut().enumerate() {
-                let cell = Cell::new(column, row, o, most, from);
+                let cell = Cell::new(column, row, o, most, from)?;
                 *w = cell.width().min(o.max_pad_width).min(o.max_value_width).max(*w);
                 cells.push(cell);
             }
@@ -144,6 +156,7 @@ impl Pretty {
         }
         let numeric: Vec<bool> = block.columns.iter().map(|(_, t, _)| right_aligned(t) && !is_time(t)).collect();
         let mut pen = Pen { out, widths: &widths, numeric: &numeric, margin, look: self.look, options: o };
+        pen.room()?;
         pen.head(&names, &right);
         for (i, row) in cells.iter().enumerate() {
             if i > 0 {
@@ -155,7 +168,7 @@ impl Pretty {
             }
             let last = row.last().zip(block.columns.last());
             let tip = last.and_then(|(cell, (_, ty, _))| readable(ty, &cell.first, o.tip));
-            pen.row(row, &right, o.row_numbers.then(|| number(i)), tip);
+            pen.row(row, &right, o.row_numbers.then(|| number(i)), tip)?;
         }
         match self.look {
             _ if o.footer_rows.is_some_and(|n| all as usize >= n) => pen.foot(&names, &right),
@@ -241,6 +254,12 @@ struct Pen<'a> {
 }
 
 impl Pen<'_> {
+    /// Asks for a line with the three at most that follow it, in characters of three bytes; and for a copy of the text so far, which
+    /// is made when that grows, and when it is sent.
+    fn room(&self) -> Result<()> {
+        let places: usize = self.widths.iter().map(|w| w + 3).sum();
+        meter::ahead(self.out.len() + 4 * 3 * places)
+    }
     /// Writes a part of the frame, or what stands for it where there is only ASCII.
     fn put(&mut self, s: &str) {
         if !self.options.ascii {
@@ -365,9 +384,10 @@ impl Pen<'_> {
         self.names(names, right, " ", ["┃", "┃", "┃"]);
         self.rule(["┗", "━", "┻", "┛"]);
     }
-    fn row(&mut self, cells: &[Cell], right: &[bool], number: Option<u64>, beside: Option<String>) {
+    fn row(&mut self, cells: &[Cell], right: &[bool], number: Option<u64>, beside: Option<String>) -> Result<()> {
         let frame = if self.look == Look::Space { "" } else { "│" };
         for line in 0..cells.iter().map(|c| c.lines.len()).max().unwrap_or(1) {
+            self.room()?;
             match (number, line) {
                 (Some(n), 0) => {
                     let label = format!("{n}. ");
@@ -389,6 +409,7 @@ impl Pen<'_> {
             }
             self.text("\n");
         }
+        Ok(())
     }
     /// A line of a value, between spaces or what stands for them: marks of lines that go on.
     fn cell(&mut self, cell: &Cell, line: usize, column: usize, right: bool) {

@@ -13,6 +13,7 @@ use http_body_util::{BodyExt, StreamBody};
 use hyper::Response;
 use hyper::body::Frame;
 use olly_query::engine::{RowStream, Used};
+use olly_query::expr::meter;
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result};
 use std::io;
@@ -210,6 +211,7 @@ impl Pump {
             Ok(Some(block)) => return self.piece_of(block).map(Some),
             Ok(None) => {
                 let summary = self.summary();
+                let _metered = meter::enter_within(self.rows.memory(), &self.rows.cancel);
                 self.writer.end(&summary, &mut self.text)?;
             }
             Err(e) => {

@@ -50,9 +50,14 @@ impl Drop for Entered {
 
 /// Meters this thread by a query's context until the answer is dropped.
 pub fn enter(context: &EvalContext) -> Entered {
+    enter_within(&context.memory, &context.cancel)
+}
+
+/// The same for other work of a query than an evaluation. Nothing may be awaited meanwhile.
+pub fn enter_within(memory: &Arc<Budget>, cancel: &CancelToken) -> Entered {
     let heap = heap::of_this_thread();
     CURRENT.with_borrow_mut(|c| {
-        let (memory, cancel) = (Arc::clone(&context.memory), context.cancel.clone());
+        let (memory, cancel) = (Arc::clone(memory), cancel.clone());
         c.push(Current { memory, cancel, held: None, base: 0, heap, failed: None, turn: Turn::default() });
     });
     Entered(())
