@@ -302,3 +302,21 @@ def test_a_pretty_table_asks_for_memory(shared, rows, form):
     settings = {"output_format_pretty_max_rows": 10_000, "output_format_pretty_max_column_pad_width": 10_000, "max_memory_usage": 100 * MIB}
     assert ending(shared, f"SELECT {rows} FORMAT {form}", b"", "identity", **settings) == NO_MEMORY
     assert shared.peak_mib() <= PEAK_MIB
+
+
+def test_the_patterns_of_earlier_rows_count(shared):
+    sql = r"SELECT sum(match('a', '\\pL{200}' || toString(number))) FROM numbers(100)"
+    # Fewer rows at once may fit.
+    assert ending(shared, sql, b"", "identity", max_memory_usage=20 * MIB) in (TAKEN, NO_MEMORY)
+    assert shared.peak_mib() <= PEAK_MIB
+
+
+@pytest.mark.parametrize("sql, end", [
+    (r"SELECT match('a', materialize(repeat('\\pL', 2900)))", NO_MEMORY),
+    (r"SELECT replaceRegexpAll('a', materialize(repeat('\\pL', 2900)), '')", NO_MEMORY),
+    (r"SELECT match('a', materialize('(?i)' || repeat('[\\Wa]', 5000)))", NO_PATTERN),
+    ("SELECT 1 AS a SETTINGS output_format_avro_string_column_pattern = '" + r"\\pL" * 50_000 + "' FORMAT Avro", NO_PATTERN)],
+    ids=["long", "to replace", "in any case", "of Avro"])
+def test_patterns_are_read_within_memory(shared, sql, end):
+    assert ending(shared, "", zstd(sql.encode()), max_memory_usage=20 * MIB) == end
+    assert shared.peak_mib() <= PEAK_MIB

@@ -6,6 +6,7 @@ use super::write::{Summary, Writer};
 use crate::block::Block;
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
+use olly_query::func::re2;
 use olly_types::text::{Style, print};
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type};
@@ -144,7 +145,8 @@ impl Avro {
     /// # Errors
     /// 44 for types that Avro has not, 36 for names that cannot be a field's, 427 for a wrong pattern.
     pub fn new(header: &[(String, Type)], options: FormatOptions) -> Result<Avro> {
-        let texts = Regex::new(&options.avro_texts)
+        let texts = re2::to_regex(&options.avro_texts)
+            .and_then(|pattern| Regex::new(&pattern).map_err(|e| e.to_string()))
             .map_err(|e| Error::new(Code::CannotParseRegexp, format!("Avro: cannot compile the pattern: {e}")))?;
         let mut count = 0;
         let mut fields = Vec::new();

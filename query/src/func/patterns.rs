@@ -268,7 +268,8 @@ fn with_ends_of_perl(pattern: &[u8]) -> Vec<u8> {
 }
 
 fn one_of_many(pattern: &[u8]) -> Result<Regex> {
-    regex_with_spaces_of_perl(&with_ends_of_perl(pattern)).map_err(|e| Error::new(Code::BadArguments, e.message))
+    regex_with_spaces_of_perl(&with_ends_of_perl(pattern))
+        .map_err(|e| if e.is_cut_short() { e } else { Error::new(Code::BadArguments, e.message) })
 }
 
 /// The patterns of each row, or of all rows where they are constant.

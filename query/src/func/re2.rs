@@ -37,23 +37,23 @@ pub fn with_spaces_of_perl(pattern: &str) -> Result<String, String> {
 
 /// `opening`: that of a plain group.
 fn rewritten(pattern: &str, opening: &str, spaces: Spaces) -> Result<String, String> {
-    can_be_read(pattern, 0)?;
+    if pattern.len() > READ / PER_BYTE {
+        return Err(TOO_LARGE.into());
+    }
     let mut out = String::with_capacity(pattern.len() + 16);
     let mut chars = pattern.chars().peekable();
     // Whether a repetition has just ended: another one directly after it is an error.
     let mut repeated = false;
-    let mut wide_ranges = 0;
+    let mut any_case = false;
     while let Some(c) = chars.next() {
         let again = std::mem::take(&mut repeated);
         match c {
             '\\' => escape(&mut chars, spaces, &mut out)?,
-            '[' => {
-                let from = out.len();
-                class(&mut chars, spaces, &mut out)?;
-                wide_ranges +=
-                    out.as_bytes()[from..].windows(2).filter(|pair| matches!(pair, [b'-', 0x80..=0xff])).count();
+            '[' => class(&mut chars, spaces, &mut out)?,
+            '(' if chars.next_if_eq(&'?').is_some() => {
+                any_case |= chars.clone().take_while(|flag| "imsU".contains(*flag)).any(|flag| flag == 'i');
+                group(&mut chars, &mut out)?;
             }
-            '(' if chars.next_if_eq(&'?').is_some() => group(&mut chars, &mut out)?,
             '(' => out.push_str(opening),
             '*' | '+' | '?' => {
                 if again {
@@ -83,21 +83,39 @@ fn rewritten(pattern: &str, opening: &str, spaces: Spaces) -> Result<String, Str
             c => out.push(c),
         }
     }
-    can_be_read(&out, wide_ranges).map(|()| out)
+    bytes_to_read(&out, any_case).map(|_| out)
 }
 
 /// Most bytes, about, that the library may take to read a pattern. Its own limit holds only for what it compiles of that, and it cannot be stopped.
 const READ: usize = 128 << 20;
+const PER_BYTE: usize = 400;
+const UNICODE: usize = char::MAX as usize;
+/// Most code points of a pattern's sets whose other cases the library may look up, one by one: about a second's work.
+const FOLDED: usize = 256 * UNICODE;
+const TOO_LARGE: &str = "pattern too large - compile failed";
 
-/// By what `regex` 1.13 took, with letters in any case: for a byte, and for a category, a negated set and a range that ends beyond ASCII.
-fn can_be_read(pattern: &str, wide_ranges: usize) -> Result<(), String> {
-    let more = |pair: &[u8]| match pair {
-        [b'\\', b'p' | b'P'] => 44 << 10,
-        b"[^" => 9 << 10,
-        _ => 0,
-    };
-    let bytes = 400 * pattern.len() + pattern.as_bytes().windows(2).map(more).sum::<usize>() + (32 << 10) * wide_ranges;
-    if bytes > READ { Err("pattern too large - compile failed".into()) } else { Ok(()) }
+/// Bytes that the library takes to read what [`to_regex`] gave. By what `regex` 1.13 took, with letters in any case: for a byte, and for
+/// a category, a negated set and a range that ends beyond ASCII.
+///
+/// # Errors
+/// Where these are too many, or, with letters in `any_case`, it would take too long.
+pub fn bytes_to_read(pattern: &str, any_case: bool) -> Result<usize, String> {
+    let (mut bytes, mut folded, mut brackets) = (PER_BYTE * pattern.len(), 0, 0usize);
+    let mut before = ' ';
+    for c in pattern.chars() {
+        match (before, c) {
+            (_, '[') => brackets += 1,
+            (_, ']') => brackets = brackets.saturating_sub(1),
+            ('\\', 'p' | 'P') => (bytes, folded) = (bytes + (44 << 10), folded + UNICODE),
+            // A set is negated behind the look-up; the one around it then has nearly all.
+            ('[' | ':', '^') if brackets > 1 => (bytes, folded) = (bytes + (9 << 10), folded + UNICODE),
+            ('[', '^') => bytes += 9 << 10,
+            ('-', '\u{80}'..) if brackets > 0 => (bytes, folded) = (bytes + (32 << 10), folded + c as usize),
+            _ => {}
+        }
+        before = c;
+    }
+    if bytes > READ || any_case && folded > FOLDED { Err(TOO_LARGE.into()) } else { Ok(bytes) }
 }
 
 /// Most bytes of a compiled pattern.
@@ -386,6 +404,16 @@ mod tests {
         assert_eq!(all(r"\Qa.b\E.", "a.bc axb"), ["a.bc"]);
         assert_eq!(all(r"[[:alpha:]-]+", "ab-1"), ["ab-"]);
         assert_eq!(all(r"\x41\x{42}\103", "ABC"), ["ABC"]);
+    }
+
+    #[test]
+    fn hundreds_of_sets_of_all_unicode_are_refused_in_any_case_alone() {
+        for set in [r"[a-\x{10ffff}]", r"[\Wa]", r"[[:^alpha:]a]", r"\p{Any}"] {
+            assert!(to_regex(&set.repeat(300)).is_ok(), "{set}");
+            assert!(to_regex(&format!("(?i){}", set.repeat(200))).is_ok(), "{set}");
+            assert!(to_regex(&format!("(?si:{})", set.repeat(300))).is_err(), "{set}");
+        }
+        assert!(to_regex(&format!("(?i){}", r"[^,]\W[а-я]".repeat(1000))).is_ok());
     }
 
     #[test]

@@ -88,7 +88,7 @@ pub(super) fn replace_regexp(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
             Error::new(Code::BadArguments, format!("The pattern argument is not a valid re2 pattern: {why}"))
         };
         let text = std::str::from_utf8(pattern).map_err(|_| bad("invalid UTF-8"))?;
-        regex_of(text.as_bytes(), false).map_err(|e| bad(&e.message))
+        regex_of(text.as_bytes(), false).map_err(|e| if e.is_cut_short() { e } else { bad(&e.message) })
     });
     if patterns.is_const()
         && to.is_const()

@@ -8,6 +8,7 @@ use super::text::{LONG, Texts, append, put_mapped, want_named, want_string};
 use super::text_lists::lists;
 use super::walk::{Unsure, Walk};
 use super::{Arg, Call, FUNCTION, Family, Function};
+use crate::expr::meter;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 use regex::bytes::{CaptureLocations, Regex, RegexBuilder};
@@ -266,6 +267,9 @@ fn regex_in(pattern: &str, bytes: bool, any_case: bool) -> Result<Regex> {
     built(pattern, super::re2::to_regex(pattern), bytes, any_case)
 }
 
+/// Bytes that the reading of a pattern takes without asking: a short statement runs however full the memory is.
+const UNASKED: usize = 1 << 20;
+
 /// `read`: the pattern in the syntax of the library.
 fn built(pattern: &str, read: Result<String, String>, bytes: bool, any_case: bool) -> Result<Regex> {
     let bad = |e: &dyn std::fmt::Display| {
@@ -275,6 +279,9 @@ fn built(pattern: &str, read: Result<String, String>, bytes: bool, any_case: boo
         )
     };
     let mut read = read.map_err(|e| bad(&e))?;
+    let wanted = super::re2::bytes_to_read(&read, any_case).map_err(|e| bad(&e))?;
+    // Also where this one needs little: those of the rows before are kept, and count by now.
+    meter::ahead(wanted.saturating_sub(UNASKED))?;
     if bytes {
         let byte = |c: char| if c.is_ascii() { c.to_string() } else { format!("\\x{:02X}", u32::from(c)) };
         read = read.chars().map(byte).collect();

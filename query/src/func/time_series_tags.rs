@@ -468,7 +468,7 @@ impl<'c> Names<'c> {
         let pattern = self.text(i)?;
         let invalid = |e: Error| {
             let text = format!("Invalid regular expression '{}': {}", String::from_utf8_lossy(&pattern), e.message);
-            Error::new(Code::BadArguments, text)
+            if e.is_cut_short() { e } else { Error::new(Code::BadArguments, text) }
         };
         regex_of(&pattern, false).map_err(invalid)?;
         let regex = regex_of(&[b"^(?-s:", &*pattern, b")$"].concat(), false).map_err(invalid)?;
