@@ -320,3 +320,14 @@ def test_the_patterns_of_earlier_rows_count(shared):
 def test_patterns_are_read_within_memory(shared, sql, end):
     assert ending(shared, "", zstd(sql.encode()), max_memory_usage=20 * MIB) == end
     assert shared.peak_mib() <= PEAK_MIB
+
+
+def test_the_indents_of_a_formatted_query_are_asked_for(shared):
+    def length(items):
+        return f"SELECT length(formatQuery(repeat('SELECT * FROM (', 200) || 'SELECT ' || repeat('1,', {items}) || '1' || repeat(')', 200)))"
+
+    # With few indents and with more than are written unasked, an item has its line.
+    assert int(shared.query(length(5001))) - int(shared.query(length(1))) == 5000 * len("\n" + "    " * 201 + "1,")
+    with concurrent.futures.ThreadPoolExecutor(8) as pool:
+        assert set(pool.map(lambda _: ending(shared, length(120_000), b"", "identity", max_memory_usage=50 * MIB), range(8))) == {NO_MEMORY}
+    assert shared.peak_mib() <= PEAK_MIB

@@ -24,6 +24,21 @@ pub fn format_statement_with(s: &Statement, multiline: bool, one_line_types: boo
     w.text()
 }
 
+/// The same for who must ask for memory, since the indents of long lists in deep subqueries may be hundreds of times a statement.
+///
+/// # Errors
+/// The bytes that its indents would take, where these are more than `most`.
+pub fn format_statement_within(
+    s: &Statement,
+    multiline: bool,
+    one_line_types: bool,
+    most: usize,
+) -> Result<String, usize> {
+    let mut w = Writer { one_line_types, most_indented: most, ..Writer::new(multiline) };
+    w.statement(s);
+    if w.indented > most { Err(w.indented) } else { Ok(w.text()) }
+}
+
 /// A query as text.
 pub fn format_query(q: &Query, multiline: bool) -> String {
     let mut w = Writer::new(multiline);
@@ -118,6 +133,9 @@ struct Writer {
     multiline: bool,
     one_line_types: bool,
     indent: usize,
+    /// Bytes of the indents of all lines so far. Beyond the most they are only counted.
+    indented: usize,
+    most_indented: usize,
     /// A projection's ORDER BY is a key, without directions.
     in_projection: bool,
     /// What is written is an operator's operand.
@@ -139,6 +157,8 @@ impl Writer {
             multiline,
             one_line_types: false,
             indent: 0,
+            indented: 0,
+            most_indented: usize::MAX,
             in_projection: false,
             operand: false,
             begins_with: false,
@@ -210,7 +230,10 @@ impl Writer {
     fn line(&mut self) {
         if self.multiline {
             self.out.push('\n');
-            self.out.extend(std::iter::repeat_n("    ", self.indent));
+            self.indented += 4 * self.indent;
+            if self.indented <= self.most_indented {
+                self.out.extend(std::iter::repeat_n("    ", self.indent));
+            }
         } else {
             self.out.push(' ');
         }
