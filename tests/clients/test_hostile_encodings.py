@@ -18,7 +18,7 @@ from test_hostile_bodies import NO_MEMORY, TAKEN, TOO_LARGE, varint
 
 MIB = 1 << 20
 TIMEOUT, TOO_MANY_COLUMNS, NOT_UNPACKED = 159, 161, 271
-MISFIT, MISSING, UNKNOWN_TYPE, NO_PATTERN, NO_STRUCTURE = 44, 48, 50, 427, 636
+BAD_ARGUMENTS, MISFIT, MISSING, UNKNOWN_TYPE, NO_PATTERN, NO_STRUCTURE = 36, 44, 48, 50, 427, 636
 
 
 @pytest.fixture(scope="module")
@@ -330,4 +330,14 @@ def test_the_indents_of_a_formatted_query_are_asked_for(shared):
     assert int(shared.query(length(5001))) - int(shared.query(length(1))) == 5000 * len("\n" + "    " * 201 + "1,")
     with concurrent.futures.ThreadPoolExecutor(8) as pool:
         assert set(pool.map(lambda _: ending(shared, length(120_000), b"", "identity", max_memory_usage=50 * MIB), range(8))) == {NO_MEMORY}
+    assert shared.peak_mib() <= PEAK_MIB
+
+
+@pytest.mark.parametrize("before, behind, end", [(b"", b"\r\n\r\n", BAD_ARGUMENTS), (b'Content-Disposition: form-data; name="param_a"\r\n\r\n', b"", NO_MEMORY)],
+                         ids=["head", "parameter"])
+def test_bytes_of_a_form_that_are_no_text(shared, before, behind, end):
+    body = b"--X\r\n" + before + b"\xff" * (55 * MIB) + behind + b"\r\n--X--\r\n"
+    with contextlib.closing(shared.client()) as client, pytest.raises(QueryError, match="too long|Memory limit") as refused:
+        client.raw("SELECT 1", zstd(body), headers={"Content-Encoding": "zstd", "Content-Type": "multipart/form-data; boundary=X"})
+    assert refused.value.code == end
     assert shared.peak_mib() <= PEAK_MIB

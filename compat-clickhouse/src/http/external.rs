@@ -11,14 +11,20 @@ use olly_types::text::parameter_text;
 use olly_types::{Code, Error, Result, Type};
 use std::collections::{BTreeMap, HashSet};
 
-/// The files of a form; its other fields go to `p`.
-pub(super) fn files(fields: Vec<multipart::Part>, p: &mut Parameters) -> Result<Vec<multipart::Part>> {
+/// The files of a form; its other fields go to `p`. `held` has their bytes twice, and grows by what escapes add.
+pub(super) fn files(
+    fields: Vec<multipart::Part>,
+    p: &mut Parameters,
+    held: &mut Reservation,
+) -> Result<Vec<multipart::Part>> {
     // A table's own name may end as those of descriptions do: `log_types`.
     let names = fields.iter().map(|field| field.name.as_str()).chain(p.external.iter().map(|(name, _)| name.as_str()));
     let tables: HashSet<String> = names.filter_map(described).map(str::to_string).collect();
     let mut files = Vec::new();
     for field in fields {
         if field.name.starts_with(PARAMETER) {
+            let escaped: usize = field.data.utf8_chunks().map(|chunk| chunk.invalid().len()).sum();
+            held.grow((2 * r"\xFF".len() * escaped) as u64)?;
             p.set(&field.name, parameter_text(field.data), true)?;
         } else if field.name == "query" || (described(&field.name).is_some() && !tables.contains(&field.name)) {
             let text = String::from_utf8(field.data)

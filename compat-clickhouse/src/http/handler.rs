@@ -165,7 +165,7 @@ async fn run(
         }
         let fields = multipart::parse(raw.buffered(), boundary)?;
         raw = BodyInput::read(Vec::new(), service.budget.empty());
-        files = external::files(fields, &mut p)?;
+        files = external::files(fields, &mut p, &mut held)?;
     }
     let database = header(headers, "x-clickhouse-database").map_or_else(|| p.database.clone(), Cow::into_owned);
     if !database.is_empty()

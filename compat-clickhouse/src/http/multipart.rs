@@ -11,6 +11,8 @@ pub struct Part {
 
 /// Most parts of a body.
 const MAX_PARTS: usize = 10_000;
+/// Most bytes of a part's head, of which copies are made: twice ClickHouse's default of `http_max_field_value_size`.
+const MAX_HEAD: usize = 256 << 10;
 
 /// The boundary of a content type, if it is multipart.
 pub fn boundary(content_type: &str) -> Option<String> {
@@ -52,6 +54,9 @@ pub fn parse(body: &[u8], boundary: &str) -> Result<Vec<Part>> {
         }
         rest = rest.strip_prefix(b"\r\n").ok_or_else(|| bad("no line end behind a boundary"))?;
         let head_end = find(rest, b"\r\n\r\n").ok_or_else(|| bad("a part without content"))?;
+        if head_end > MAX_HEAD {
+            return Err(bad("the head of a part is too long"));
+        }
         let head = String::from_utf8_lossy(rest.get(..head_end).unwrap_or(&[])).into_owned();
         let content = rest.get(head_end + 4..).unwrap_or(&[]);
         let end = find(content, inner.as_bytes()).ok_or_else(|| bad("a part without end"))?;
