@@ -341,3 +341,24 @@ def test_bytes_of_a_form_that_are_no_text(shared, before, behind, end):
         client.raw("SELECT 1", zstd(body), headers={"Content-Encoding": "zstd", "Content-Type": "multipart/form-data; boundary=X"})
     assert refused.value.code == end
     assert shared.peak_mib() <= PEAK_MIB
+
+
+@pytest.mark.parametrize("before", [b"", b"GET /ping HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 1\r\n\r\n1"], ids=["first", "behind an unread body"])
+def test_senders_that_pause_in_a_head(own, before):
+    server = own("--memory", f"{BUDGET_MIB}MiB").start()
+    head = b"GET /?" + b"a" * (0 if before else 1_000_000) + b" HTTP/1.1\r\nA: " + b"b" * 900_000
+    with contextlib.ExitStack() as stack:
+        wait_for = select.poll()
+        for _ in range(400):
+            peer = stack.enter_context(socket.create_connection(("127.0.0.1", server.port("clickhouse-http"))))
+            if before:
+                peer.sendall(before)
+                answer = http.client.HTTPResponse(peer)
+                answer.begin()
+                assert answer.read() == b"Ok.\n"
+            wait_for.register(peer, select.POLLIN)
+            with contextlib.suppress(ConnectionError):
+                peer.sendall(head)
+        assert wait_for.poll(20_000), "none is refused"
+        assert server.query("SELECT 1") == "1\n"
+    assert server.peak_mib() <= PEAK_MIB

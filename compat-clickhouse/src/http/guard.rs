@@ -47,6 +47,11 @@ impl Fate {
     pub fn has_ended(&self) -> bool {
         self.ended.load(Ordering::Acquire)
     }
+
+    /// Whether anybody but the holder of this is still to do with the rest of it.
+    pub(super) fn is_awaited(&self) -> bool {
+        !self.has_ended() && Arc::strong_count(&self.ended) > 1
+    }
 }
 
 /// A body under guard.

@@ -9,7 +9,7 @@ use super::request::{Parameters, credentials, decode, header};
 use super::result::{self, Running, telling};
 use super::session::{self, Wanted};
 use super::wire::Wire;
-use super::{Body, external, full, multipart, play};
+use super::{Body, external, full, multipart, play, status};
 use crate::compress::Frames;
 use crate::input::Input;
 use crate::service::Service;
@@ -29,7 +29,7 @@ use std::time::Duration;
 /// Bytes of a multipart body, which is held whole, of the server's memory.
 const MULTIPART_BYTES: usize = 1 << 30;
 
-/// Answers a request. `whole`: an error where the end of its long URL could not be given back to it.
+/// Answers a request. `whole`: an error where the end of its long URL could not be given back to it, or its head found no memory.
 pub async fn handle(
     parts: Parts,
     whole: Result<()>,
@@ -41,7 +41,7 @@ pub async fn handle(
     let head = parts.method == Method::HEAD;
     let mut response = match whole {
         Ok(()) => route(parts, body, &service, peer, &wire).await,
-        Err(e) => plain(StatusCode::BAD_REQUEST, format!("{e}\n")),
+        Err(e) => plain(status::status(&e), format!("{e}\n")),
     };
     close_unread(&mut response, &fate);
     put(response.headers_mut(), "x-clickhouse-server-display-name", &service.display_name);

@@ -4,9 +4,13 @@
 //!
 //! Invariant: bytes are taken only between the end of one request's body and the next end of a line, and never that end itself: where
 //! requests begin and end stays hyper's matter alone.
+//!
+//! Since all heads pass here, their memory is asked for here too.
 
 use super::guard::Fate;
+use crate::input::asked_for;
 use hyper::http::request::Parts;
+use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result};
 use parking_lot::Mutex;
 
@@ -16,13 +20,18 @@ const KEPT: usize = 32 << 10;
 const QUERY_BYTES: usize = 1 << 20;
 
 /// What a connection has read of its next request's first line.
-#[derive(Default)]
-pub struct LongUrls(Mutex<Line>);
+pub struct LongUrls {
+    line: Mutex<Line>,
+    /// For the longest head so far: hyper keeps its buffer as long as the connection.
+    held: Mutex<Reservation>,
+}
 
 #[derive(Default)]
 struct Line {
     /// The body of the request before.
     behind: Option<Fate>,
+    /// Bytes that hyper got behind that body.
+    given: usize,
     at: At,
     /// Bytes of the query string that hyper got.
     kept: usize,
@@ -107,10 +116,38 @@ impl Line {
 }
 
 impl LongUrls {
+    /// `held`: nothing yet, of the memory that heads may have.
+    pub fn new(held: Reservation) -> LongUrls {
+        LongUrls { line: Mutex::default(), held: Mutex::new(held) }
+    }
+
+    /// To be called before each read. Only then is it sure that what hyper got is a head alone, without the beginning of a body.
+    ///
+    /// # Errors
+    /// 241 where there is no memory for it.
+    pub fn hold_unfinished(&self) -> Result<()> {
+        let bytes = {
+            let line = self.line.lock();
+            line.given + line.taken.len()
+        };
+        self.hold(bytes)
+    }
+
+    /// Holds a head of so many bytes, and the copy that is made of them.
+    fn hold(&self, bytes: usize) -> Result<()> {
+        let mut held = self.held.lock();
+        let more = (asked_for(2 * bytes) as u64).saturating_sub(held.bytes());
+        Ok(held.grow(more)?)
+    }
+
     /// Takes out of bytes that were just read what hyper is not to see. Gives how many are left at their beginning.
     pub fn shorten(&self, read: &mut [u8]) -> usize {
-        let mut line = self.0.lock();
+        let mut line = self.line.lock();
         if line.behind.as_ref().is_some_and(|body| !body.has_ended()) {
+            // hyper itself throws away a short body that nobody has asked for, and goes on to the next head.
+            if !line.behind.as_ref().is_some_and(Fate::is_awaited) {
+                line.given += read.len();
+            }
             return read.len();
         }
         // What is taken is one stretch, which ends with the query string.
@@ -130,16 +167,19 @@ impl LongUrls {
         if taken > 0 {
             read.copy_within(kept + taken.., kept);
         }
+        line.given += read.len() - taken;
         read.len() - taken
     }
 
     /// Gives the request that hyper has just made its [`query_string`]. To be called before hyper reads on; `body`: that request's.
     ///
     /// # Errors
-    /// Where it is longer than [`QUERY_BYTES`], or no UTF-8.
+    /// Where it is longer than [`QUERY_BYTES`], or no UTF-8; 241 where there is no memory for the head.
     pub fn restore(&self, request: &mut Parts, body: Fate) -> Result<()> {
         let next = Line { behind: Some(body), ..Line::default() };
-        let Line { kept, taken, headers, .. } = std::mem::replace(&mut *self.0.lock(), next);
+        let Line { kept, taken, headers, .. } = std::mem::replace(&mut *self.line.lock(), next);
+        let url = request.uri.path_and_query().map_or(0, |url| url.as_str().len()) + taken.len();
+        self.hold(url + request.headers.iter().map(|(name, value)| name.as_str().len() + value.len()).sum::<usize>())?;
         if taken.is_empty() {
             return Ok(());
         }
@@ -166,15 +206,17 @@ impl LongUrls {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use olly_types::budget::Budget;
 
     /// What hyper gets of a text that is read in steps, and what is taken.
     fn shortened(sent: &str, step: usize) -> (String, String) {
-        let (urls, mut sent, mut seen) = (LongUrls::default(), sent.as_bytes().to_vec(), Vec::new());
+        let urls = LongUrls::new(Budget::root(0).empty());
+        let (mut sent, mut seen) = (sent.as_bytes().to_vec(), Vec::new());
         for read in sent.chunks_mut(step) {
             let left = urls.shorten(read);
             seen.extend_from_slice(&read[..left]);
         }
-        (String::from_utf8(seen).unwrap(), String::from_utf8(urls.0.into_inner().taken).unwrap())
+        (String::from_utf8(seen).unwrap(), String::from_utf8(urls.line.into_inner().taken).unwrap())
     }
 
     #[test]
@@ -190,6 +232,23 @@ mod tests {
                     assert_eq!(format!("{kept}{taken}"), start, "{length} by {step}");
                 }
             }
+        }
+    }
+
+    #[test]
+    fn a_head_that_has_not_ended_is_held_unless_it_is_short() {
+        for start in ["GET /?", "GET / HTTP/1.1\r\nA: "] {
+            let memory = Budget::root(1 << 20);
+            let urls = LongUrls::new(memory.empty());
+            let read = |text: &str| {
+                urls.shorten(&mut text.as_bytes().to_vec());
+                urls.hold_unfinished().map(|()| memory.used()).map_err(|e| e.code)
+            };
+            assert_eq!(read(&format!("{start:a<60000}")), Ok(0));
+            assert_eq!(read(&"a".repeat(340_000)), Ok(asked_for(800_000) as u64));
+            assert_eq!(read(&"a".repeat(400_000)), Err(Code::MemoryLimitExceeded));
+            drop(urls);
+            assert_eq!(memory.used(), 0);
         }
     }
 

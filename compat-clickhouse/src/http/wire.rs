@@ -226,6 +226,9 @@ impl AsyncRead for Socket {
     fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         let before = buf.filled().len();
         loop {
+            if let Some(Err(e)) = self.urls.as_deref().map(LongUrls::hold_unfinished) {
+                return Poll::Ready(Err(io::Error::new(io::ErrorKind::OutOfMemory, e.to_string())));
+            }
             ready!(Pin::new(&mut self.read).poll_read(cx, buf))?;
             let (Some(urls), Some(read @ [_, ..])) = (&self.urls, buf.filled_mut().get_mut(before..)) else { break };
             let left = urls.shorten(read);
