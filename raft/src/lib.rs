@@ -46,7 +46,7 @@ pub use check::{CheckReport, check_folder};
 pub use identity::{FORMAT_EPOCH, Identity};
 pub use metrics::{FsyncLatency, GroupMetrics, NodeMetrics};
 pub use node::Node;
-pub use olly_storage::shard::{FlushMemory, OpenFiles, ShardOptions};
+pub use olly_storage::shard::{OpenFiles, ShardOptions};
 pub use options::Options;
 
 #[cfg(test)]

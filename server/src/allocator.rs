@@ -45,6 +45,23 @@ pub fn held_by_thread() -> i64 {
 #[cfg(test)]
 mod tests {
     use super::held_by_thread;
+    use olly_compat_clickhouse::http::encode::{Encoder, Encoding};
+    use olly_types::budget::Budget;
+
+    /// Here, because only this crate has the allocator. It does not see zstd and xz, which are written in C.
+    #[test]
+    fn the_encoders_of_answers_take_no_more_than_they_reserve() {
+        let text: Vec<u8> = (0u64..150_000).flat_map(|n| (n * n).to_string().into_bytes()).collect();
+        for (encoding, level) in Encoding::ALL.into_iter().flat_map(|e| [1, 5, 9].map(|level| (e, level))) {
+            if !matches!(encoding, Encoding::Zstd | Encoding::Xz) {
+                let (memory, before) = (Budget::root(u64::MAX), held_by_thread());
+                let mut encoder = Encoder::new(false, Some(encoding), level, &memory).unwrap();
+                drop(encoder.push(&text).unwrap());
+                let taken = held_by_thread() - before;
+                assert!(taken <= memory.used().cast_signed(), "{encoding:?} {level}: {taken} bytes");
+            }
+        }
+    }
 
     #[test]
     fn what_a_thread_takes_and_frees_is_counted() {

@@ -6,7 +6,7 @@
 //! used; it only keeps more from being given out.
 
 use crate::allocator;
-use olly_raft::FlushMemory;
+use olly_raft::ShardOptions;
 use olly_types::budget::{Audited, Budget, Reservation};
 use olly_types::limits;
 use parking_lot::Mutex;
@@ -18,8 +18,8 @@ use tokio_util::sync::CancellationToken;
 /// How often the resident set is looked at, whoever reserves.
 const LOOK: Duration = Duration::from_millis(50);
 
-/// One part in so many of the budget, beside the headroom of writes, is never recorded away: small requests are served beside one that
-/// takes more than it reserved. Beyond the budget it is what all requests together may have, so that it does not grow look by look.
+/// One part in so many of the budget, beside the headroom of writes, is not recorded away while the machine has it: small requests are
+/// served beside one that takes more than it reserved. Beyond the budget it is what all queries together may have.
 const LEFT_SHARE: u64 = 16;
 
 /// Bytes that the operating system counts for this process, now and at most.
@@ -44,11 +44,31 @@ impl Resident {
     }
 }
 
-/// Reservations that no request made.
-struct Stays {
-    memtables: Arc<Budget>,
-    /// Set aside once; what no flush uses is not resident.
-    flushes: FlushMemory,
+/// Those who have reserved.
+struct Holders {
+    shards: ShardOptions,
+    queries: Arc<Budget>,
+}
+
+/// What is known of the reserved bytes.
+#[derive(Clone, Copy, Default)]
+struct Reserved {
+    /// Set aside for flushes, and unused: not resident.
+    idle: u64,
+    /// No request's: memtables, and all that is set aside.
+    stays: u64,
+    queries: u64,
+}
+
+impl Holders {
+    fn reserved(&self) -> Reserved {
+        let (flushing, aside) = self.shards.flushes.fill();
+        Reserved {
+            idle: aside.saturating_sub(flushing),
+            stays: aside + self.shards.memtables.used(),
+            queries: self.queries.used(),
+        }
+    }
 }
 
 /// Keeps the record of what no reservation covers.
@@ -57,7 +77,7 @@ pub struct Watch {
     record: Mutex<Reservation>,
     /// Bytes recorded, for whoever shows them.
     seen: AtomicU64,
-    stays: OnceLock<Stays>,
+    holders: OnceLock<Holders>,
     /// Held while freed pages go back.
     purging: Mutex<()>,
 }
@@ -69,7 +89,7 @@ impl Watch {
             budget: Arc::clone(budget),
             record: Mutex::new(budget.child("unreserved", u64::MAX).empty()),
             seen: AtomicU64::new(0),
-            stays: OnceLock::new(),
+            holders: OnceLock::new(),
             purging: Mutex::new(()),
         });
         let own = Arc::downgrade(&watch);
@@ -81,9 +101,9 @@ impl Watch {
         watch
     }
 
-    /// Names what stays reserved when no request runs. The first counts.
-    pub fn stays(&self, memtables: Arc<Budget>, flushes: FlushMemory) {
-        let _ = self.stays.set(Stays { memtables, flushes });
+    /// Names who reserves. The shards are told the resident set from now on. The first counts.
+    pub fn holders(&self, shards: ShardOptions, queries: Arc<Budget>) {
+        let _ = self.holders.set(Holders { shards, queries });
     }
 
     /// Bytes of the resident set that no reservation covers.
@@ -107,14 +127,12 @@ impl Watch {
     }
 
     fn look(&self) {
-        let (idle, stays) = self.stays.get().map_or((0, 0), |s| {
-            let (used, limit) = s.flushes.fill();
-            (limit.saturating_sub(used), limit + s.memtables.used())
-        });
+        let holders = self.holders.get();
         let over = {
             let mut record = self.record.lock();
             let resident = Resident::read().now;
-            look(&self.budget, &mut record, resident, idle, stays);
+            look(&self.budget, &mut record, resident, holders.map(Holders::reserved).unwrap_or_default());
+            holders.inspect(|holders| holders.shards.resident.store(resident, Ordering::Relaxed));
             self.seen.store(record.bytes(), Ordering::Relaxed);
             resident.max(self.budget.used()).saturating_sub(self.budget.limit())
         };
@@ -127,7 +145,8 @@ impl Watch {
         let (mut recovery, mut has_warned) = (std::pin::pin!(recovery), false);
         loop {
             let done = tokio::time::timeout(LOOK, &mut recovery).await;
-            if !has_warned && self.stays.get().is_some_and(|s| s.memtables.used() / 2 > s.memtables.limit()) {
+            let memtables = self.holders.get().map(|holders| &holders.shards.memtables);
+            if !has_warned && memtables.is_some_and(|m| m.used() / 2 > m.limit()) {
                 has_warned = true;
                 tracing::warn!(
                     "the log has more rows to recover than fit into this --memory: if the start is killed for that, start once with the memory that it had (docs/operate/configure.md#memory)"
@@ -154,13 +173,15 @@ impl Watch {
     }
 }
 
-/// Records what of `resident` nobody has reserved, but for the share that is left to others. Of what is reserved, `idle` is
-/// known to be unused, and `stays` is no request's.
-fn look(budget: &Budget, record: &mut Reservation, resident: u64, idle: u64, stays: u64) {
-    let reserved = budget.used().saturating_sub(record.bytes());
-    let left = budget.limit() / LEFT_SHARE + limits::write_headroom(budget.limit());
-    let kept = if resident < budget.limit() { reserved + left } else { reserved.max(stays + left) };
-    record.force(resident.saturating_sub(reserved.saturating_sub(idle)).min(budget.limit().saturating_sub(kept)));
+/// Records what of `resident` nobody has reserved, but for what is left to small queries and to writes.
+fn look(budget: &Budget, record: &mut Reservation, resident: u64, known: Reserved) {
+    let (reserved, limit) = (budget.used().saturating_sub(record.bytes()), budget.limit());
+    let (left, headroom) = (limit / LEFT_SHARE, limits::write_headroom(limit));
+    // It is given anew at each look, so no more of it than there is.
+    let more = (left + headroom).min(limit.saturating_sub(resident));
+    let sure = known.stays + known.queries.max(left) + headroom;
+    let unreserved = resident.saturating_sub(reserved.saturating_sub(known.idle));
+    record.force(unreserved.min(limit.saturating_sub(sure.max(reserved + more))));
 }
 
 /// Warns of a budget that protects nothing, because the machine has less.
@@ -187,32 +208,47 @@ mod tests {
 
     #[test]
     fn what_nobody_reserved_counts_and_lets_go_again() {
-        let budget = Budget::root(1000);
+        let (budget, nothing) = (Budget::root(1000), Reserved::default());
         let held = budget.reserve(300).unwrap();
         let mut record = budget.child("unreserved", u64::MAX).empty();
-        look(&budget, &mut record, 450, 0, 0);
+        look(&budget, &mut record, 450, nothing);
         assert_eq!((record.bytes(), budget.used()), (150, 450));
-        look(&budget, &mut record, 450, 100, 0);
+        look(&budget, &mut record, 450, Reserved { idle: 100, ..nothing });
         assert_eq!(record.bytes(), 250, "what is set aside and unused covers nothing");
-        look(&budget, &mut record, 990, 0, 0);
         let left = 1000 / LEFT_SHARE + limits::write_headroom(1000);
-        assert_eq!(budget.used(), 1000 - left);
-        assert!(budget.reserve(left + 1).is_err(), "little more is given out");
-        look(&budget, &mut record, 1200, 0, 0);
-        assert_eq!(budget.used(), 1000);
+        look(&budget, &mut record, 850, Reserved { idle: 120, ..nothing });
+        assert_eq!(budget.used(), 1000 - left, "a little more is given out");
+        look(&budget, &mut record, 990, Reserved { idle: 120, ..nothing });
+        assert_eq!(budget.used(), 990, "but only what there is");
+        look(&budget, &mut record, 1200, nothing);
         assert!(budget.reserve(1).is_err(), "beyond the budget requests have more than what is left to them");
-        look(&budget, &mut record, 1200, 0, 300);
+        look(&budget, &mut record, 1200, Reserved { stays: 300, ..nothing });
         let small = budget.reserve(left).unwrap();
-        look(&budget, &mut record, 1300, 0, 300);
+        look(&budget, &mut record, 1300, Reserved { stays: 300, ..nothing });
         assert!(budget.reserve(1).is_err(), "and they get that once");
-        drop(small);
-        drop(held);
-        look(&budget, &mut record, 200, 0, 0);
+        drop((small, held));
+        look(&budget, &mut record, 200, nothing);
         assert_eq!((record.bytes(), budget.used()), (200, 200));
         let more = budget.reserve(700).unwrap();
-        look(&budget, &mut record, 600, 0, 0);
+        look(&budget, &mut record, 600, nothing);
         assert_eq!((record.bytes(), budget.used()), (0, 700), "reserved and not taken yet");
         drop(more);
+    }
+
+    #[test]
+    fn queries_do_not_creep_into_the_headroom_and_writes_have_it_beyond_the_budget() {
+        let (budget, headroom) = (Budget::root(1000), limits::write_headroom(1000));
+        let (mut record, mut held) = (budget.child("unreserved", u64::MAX).empty(), budget.leaving(headroom).empty());
+        let _aside = budget.reserve(120).unwrap();
+        let known = |queries| Reserved { idle: 120, stays: 120, queries };
+        while held.grow(10).is_ok() {
+            look(&budget, &mut record, 200 + held.bytes(), known(held.bytes()));
+        }
+        assert_eq!(200 + held.bytes(), 1000 - headroom);
+        look(&budget, &mut record, 1100, known(held.bytes()));
+        let _write = budget.reserve(headroom).unwrap();
+        look(&budget, &mut record, 1100 + headroom, known(held.bytes()));
+        assert!(budget.reserve(1).is_err() && held.grow(1).is_err());
     }
 
     #[test]

@@ -134,7 +134,8 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let memtable_bytes = config.memtable;
     let shards =
         ShardOptions { memtable_bytes, files: OpenFiles::new(descriptors.part_files), ..ShardOptions::new(&budget) };
-    watch.stays(Arc::clone(&shards.memtables), shards.flushes.clone());
+    let of_queries = budget.leaving(limits::write_headroom(budget.limit()));
+    watch.holders(shards.clone(), Arc::clone(&of_queries));
     // Until the tables have this start's retention: that of the last one would take rows that this one's keeps.
     let stopped = Arc::clone(&shards.stopped);
     stopped.set(None, Merges::OfTtl, true);
@@ -188,7 +189,6 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let system = system::Tables::new(Arc::clone(&log), Arc::clone(&shards.part_log), settings, figures);
     let takes_otlp = grpc_door.is_some() || otlp_door.is_some();
     let shown_parts = Arc::new(olly_query::engine::ShownParts::default());
-    let of_queries = budget.leaving(limits::write_headroom(budget.limit()));
     let shared = Shared {
         catalog: node.catalog(),
         proposer: node.proposer(),

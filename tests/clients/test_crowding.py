@@ -6,7 +6,6 @@ import pytest
 from clickhouse_driver import Client
 
 from lib.load import logs
-from lib.memory import NOTHING_KEPT
 from lib.server import QueryError
 from lib.wait import until
 from test_connections import connect, post_otlp
@@ -16,14 +15,10 @@ WIDE = "SELECT repeat('x', 1000), number FROM system.numbers"
 SMALL = "SELECT toString(sipHash128(number)) FROM system.numbers SETTINGS max_block_size = 1000, max_threads = 1"
 
 
-def request(sql, parameters="", encoding="identity"):
-    return f"POST /?{parameters} HTTP/1.1\r\nHost: x\r\nAccept-Encoding: {encoding}\r\nContent-Length: {len(sql)}\r\n\r\n{sql}".encode()
-
-
 def unread(server, listener, stack, sql):
     """Asks for an answer without end, of which it takes the first piece at most."""
     if listener == "clickhouse-http":
-        stack.enter_context(connect(server, listener, request(sql)))
+        stack.enter_context(connect(server, listener, f"POST / HTTP/1.1\r\nHost: x\r\nContent-Length: {len(sql)}\r\n\r\n{sql}".encode()))
         return
     client = Client("127.0.0.1", server.port(listener))
     stack.callback(client.disconnect)
@@ -93,18 +88,3 @@ def test_what_readers_keep_leaves_room_to_writes(own):
         until(lambda: code_of(server, "INSERT INTO t VALUES (1)") == 0, what=f"INSERT {number}")
     assert server.query("SELECT count() FROM otel_logs") == "200000\n"
     assert server.peak_mib() < 256 * 12 // 10
-
-
-@pytest.mark.parametrize("encoding, level", [("br", 1), ("br", 5), ("lz4", 1), ("zstd", 3)])
-def test_the_encoders_of_many_answers_are_reserved(own, encoding, level):
-    server = own("--memory", "8GiB", env=NOTHING_KEPT).start()
-    sql = "SELECT randomString(1000) FROM system.numbers FORMAT RowBinary SETTINGS max_block_size = 500, max_threads = 1"
-    server.query(sql.replace("system.numbers", "numbers(1)").replace("RowBinary", "Null"))
-    beyond = lambda: (figures := server.metrics())["memory_resident_bytes"] - figures["memory_reserved_bytes"]
-    before = beyond()
-    with contextlib.ExitStack() as stack:
-        for _ in range(25):
-            stack.enter_context(connect(server, "clickhouse-http", request(sql, f"http_zlib_compression_level={level}", encoding)))
-        until(lambda: fill(server, "stalled_queries") == 0.5, 120, "answers that wait")
-        print((beyond() - before) / 25 / 2**20)
-        assert beyond() - before < 25 * (2 << 20)

@@ -5,7 +5,7 @@
 
 mod answer;
 mod body;
-mod encode;
+pub mod encode;
 mod external;
 mod feed;
 mod guard;

@@ -11,6 +11,7 @@ use olly_types::part_log::PartLog;
 use olly_types::port::Written;
 use olly_types::{GroupId, LogIndex, PartId, TableSchema, limits};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Most granules that a part has because its table wants smaller ones than the default.
 const FINE_GRANULES: u64 = 4096;
@@ -61,6 +62,8 @@ impl FlushMemory {
 pub struct ShardOptions {
     /// The node's budget; memtables, merges and scans reserve from it.
     pub budget: Arc<Budget>,
+    /// Bytes that the process took when it was last looked at; 0 where nobody looks.
+    pub resident: Arc<AtomicU64>,
     /// Memtables of all shards together: a child of `budget`, shared between shards.
     pub memtables: Arc<Budget>,
     /// Shared between shards; a child of `budget`.
@@ -115,6 +118,7 @@ impl ShardOptions {
         }));
         ShardOptions {
             budget: Arc::clone(budget),
+            resident: Arc::default(),
             flushes: FlushMemory::new(budget),
             stopped: Arc::default(),
             part_log: Arc::default(),
@@ -134,7 +138,8 @@ impl ShardOptions {
 
     /// Bytes that are taken of what queries leave to writes, and all of that. The cache takes none, for it gives way.
     pub fn write_headroom(&self) -> (u64, u64) {
-        let (kept, total) = (self.budget.used().saturating_sub(self.cache.bytes()), self.budget.limit());
+        let taken = self.budget.used().max(self.resident.load(Ordering::Relaxed));
+        let (kept, total) = (taken.saturating_sub(self.cache.bytes()), self.budget.limit());
         let headroom = limits::write_headroom(total);
         (headroom.saturating_sub(total.saturating_sub(kept)), headroom)
     }
