@@ -1,6 +1,7 @@
 """Readers that take all memory or all places of queries: they stay within the budget, and writes go on."""
 import contextlib
 import itertools
+import os
 
 import pytest
 from clickhouse_driver import Client
@@ -73,18 +74,36 @@ def test_clients_that_do_not_read_give_half_of_the_places_back(own, listener):
         assert server.query("SELECT * FROM t") == "1\n"
 
 
-def test_what_readers_keep_leaves_room_to_writes(own):
-    """The rows of temporary tables stay, and nobody can take them. What is written meanwhile is several times the headroom."""
-    server, names = own("--memory", "256MiB").start(), itertools.count()
-    server.query("CREATE TABLE t (a UInt8) ENGINE = MergeTree ORDER BY a")
+def fill_memory(server):
+    """With the rows of temporary tables, which stay and which nobody can take."""
+    names = itertools.count()
     for rows in (8000, 1000, 100):
         sql = f"CREATE TEMPORARY TABLE kept_{{}} AS SELECT randomString(1000) FROM numbers({rows})"
         while not (code := code_of(server, sql.format(next(names)), session_id="greedy", session_timeout=600)):
             pass
         assert code == 241
+    assert server.peak_mib() < 256
+
+
+def test_what_readers_keep_leaves_room_to_writes(own):
+    """What is written meanwhile is several times the headroom."""
+    server = own("--memory", "256MiB").start()
+    server.query("CREATE TABLE t (a UInt8) ENGINE = MergeTree ORDER BY a")
+    fill_memory(server)
     for number in range(100):
         body = logs(number, 2000)
         until(lambda: post_otlp(server, body)[0] == 200, what=f"write {number}")
         until(lambda: code_of(server, "INSERT INTO t VALUES (1)") == 0, what=f"INSERT {number}")
-    assert server.query("SELECT count() FROM otel_logs") == "200000\n"
-    assert server.peak_mib() < 256 * 12 // 10
+    assert server.peak_mib() < 256 + 64
+    server.query("DROP TEMPORARY TABLE kept_0, kept_1, kept_2, kept_3, kept_4, kept_5", session_id="greedy")
+    assert server.query("SELECT (SELECT count() FROM otel_logs), count() FROM t") == "200000\t100\n"
+
+
+def test_many_small_memtables_do_not_keep_the_headroom(own):
+    server, tables = own("--memory", "256MiB").start(), [f"t{n}" for n in range(60)]
+    for table in tables:
+        server.query(f"CREATE TABLE {table} (s String) ENGINE = MergeTree ORDER BY tuple()")
+    fill_memory(server)
+    for table in tables * 10:
+        row = os.urandom(25_000).hex()
+        until(lambda: code_of(server, f"INSERT INTO {table} FORMAT TSV", body=row.encode()) == 0, what=f"INSERT into {table}")

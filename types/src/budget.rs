@@ -146,7 +146,8 @@ impl Budget {
         self.parent.as_ref().unwrap_or(self).child(name, limit)
     }
 
-    /// All of this budget, for those who get nothing where less than `headroom` bytes of it would stay free.
+    /// All of this budget, for those who get nothing where less than `headroom` bytes of it would stay free. Having no limit of its own,
+    /// it counts only what was given, not what is still asked for: an [`Audit`] may go by that.
     pub fn leaving(self: &Arc<Self>, headroom: u64) -> Arc<Budget> {
         Arc::new(Budget { leaves: headroom, ..Budget::new(self.name, self.limit, Some(Arc::clone(self))) })
     }
@@ -182,6 +183,11 @@ impl Budget {
 
     /// The same, where this budget counts as spent at `limit`.
     fn grow_within(&self, bytes: u64, limit: u64) -> Result<(), Exceeded> {
+        if let Some((parent, limit)) = self.above().filter(|_| self.leaves > 0) {
+            parent.grow_within(bytes, limit)?;
+            self.used.fetch_add(bytes, Ordering::Relaxed);
+            return Ok(());
+        }
         let take = || self.used.try_update(Ordering::Relaxed, Ordering::Relaxed, |used| with(used, bytes, limit));
         let before = self.making_room(bytes, limit, take)?;
         self.wanted.fetch_max(before + bytes, Ordering::Relaxed);
@@ -358,6 +364,17 @@ mod tests {
         let held = (query.reserve(40).unwrap(), root.reserve(10).unwrap());
         drop((others, held));
         assert_eq!((root.used(), query.used()), (0, 0));
+    }
+
+    #[test]
+    fn an_audit_does_not_see_what_is_asked_for_among_those_who_leave_headroom() {
+        let root = Budget::root(100);
+        let (queries, seen) = (root.leaving(10), Arc::new(AtomicU64::new(0)));
+        let (watched, most) = (Arc::downgrade(&queries), Arc::clone(&seen));
+        root.audit_with(Box::new(move |_| _ = most.fetch_max(watched.upgrade().unwrap().used(), Ordering::Relaxed)));
+        let _held = queries.reserve(80).unwrap();
+        assert!(queries.reserve(20).is_err());
+        assert_eq!(seen.load(Ordering::Relaxed), 80);
     }
 
     #[test]

@@ -13,7 +13,7 @@ use crate::expr::CancelToken;
 use crate::func::EvalContext;
 use crate::sql::ast::{self, StatementKind};
 use crate::sql::{Effect, ParseOptions, parse_statement};
-use olly_types::{Code, Error, Result};
+use olly_types::{Code, Error, Result, limits};
 use std::collections::HashMap;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -142,7 +142,12 @@ fn context(
         None => shared.budget.limit() / 2,
         Some(n) => n.min(shared.budget.limit()),
     };
-    let budget = if purpose.is_urgent() { &shared.whole_budget } else { &shared.budget };
+    let budget = match purpose {
+        Purpose::BringsRows => Arc::clone(&shared.whole_budget),
+        // Any query may begin with that table, so it gets only a quarter of the headroom.
+        Purpose::Oversees => shared.whole_budget.leaving(limits::write_headroom(shared.budget.limit()) / 4 * 3),
+        Purpose::Other => Arc::clone(&shared.budget),
+    };
     let initial = record.client.initial.as_ref();
     Ok(EvalContext {
         time_zone,

@@ -167,7 +167,7 @@ pub struct ProcessList {
     turn: Arc<tokio::sync::Mutex<()>>,
 }
 
-/// Places beyond the limit, for each tenant and each urgent [`Purpose`].
+/// Places beyond the limit, for each tenant and each [`Purpose`] but `Other`.
 const SPARE_PLACES: usize = 10;
 
 /// What a statement is for, where queries take all places and all memory.
@@ -192,11 +192,6 @@ impl Purpose {
             _ => Purpose::Other,
         }
     }
-
-    /// Whether it has spare places, and the headroom of writes.
-    pub(super) fn is_urgent(self) -> bool {
-        self != Purpose::Other
-    }
 }
 
 impl ProcessList {
@@ -206,7 +201,7 @@ impl ProcessList {
         let mut running = self.running.lock();
         let own = || running.values().filter(|p| p.record.tenant == *tenant);
         let has_place = limits::has_place(limits::RUNNING_QUERIES, running.len(), || own().count())
-            || info.purpose.is_urgent() && own().filter(|p| p.purpose == info.purpose).count() < SPARE_PLACES;
+            || info.purpose != Purpose::Other && own().filter(|p| p.purpose == info.purpose).count() < SPARE_PLACES;
         if !has_place {
             self.refusals.fetch_add(1, Ordering::Relaxed);
             let text = format!("Too many simultaneous queries. Maximum: {}", limits::RUNNING_QUERIES);
