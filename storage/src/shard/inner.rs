@@ -276,6 +276,7 @@ pub(crate) struct Inner {
     pub versions: BTreeMap<u64, SchemaVersion>,
     /// Entries that brought a version of a table and make an old one needless, until the manifest covers them.
     pub registered: VecDeque<(u64, TableId, SchemaVersion)>,
+    pub leftovers: super::leftovers::Pause,
     /// Flushes and merges done since the shard was opened.
     pub flushes: u64,
     pub merges: u64,

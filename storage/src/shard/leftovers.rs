@@ -5,17 +5,42 @@
 
 use super::inner::{Inner, OpenPart, Table};
 use super::types::{LogHeld, ShardOptions};
+use crate::build::merge::working_bytes;
 use olly_types::command::Command;
 use olly_types::port::Merges;
-use olly_types::{ColumnId, TableSchema};
+use olly_types::{ColumnId, TableId, TableSchema};
 use std::collections::BTreeSet;
 
 /// How long a definition must have stood. A migration is several statements: its next may drop another column, or be a mutation
 /// that would wait for the merge.
 const REST_NANOS: u64 = 20_000_000_000;
 
+/// How long a look that has found no such part holds.
+const LOOK_NANOS: u64 = 5_000_000_000;
+/// The pace of these merges: about 4 MB a second, a small part of what they could do. The node runs one merge or mutation at a time,
+/// and others are to have most of it.
+const NANOS_A_BYTE: u64 = 250;
+
+/// When a shard has last looked for such a part, and how long it does not look again.
+#[derive(Default)]
+pub(crate) struct Pause {
+    since: i64,
+    nanos: u64,
+}
+
 /// The merge of one part that has such values. For a shard without jobs: no part is about to be taken.
-pub(super) fn merge(inner: &Inner, options: &ShardOptions, now: i64, held: LogHeld) -> Option<Command> {
+pub(super) fn merge(inner: &mut Inner, options: &ShardOptions, now: i64, held: LogHeld) -> Option<Command> {
+    if now.abs_diff(inner.leftovers.since) < inner.leftovers.nanos {
+        return None;
+    }
+    let found = next_part(inner, options, now, held).map(|(table, part)| (table, part.entry.id, part.entry.bytes));
+    let nanos = found.map_or(LOOK_NANOS, |(.., bytes)| bytes.saturating_mul(NANOS_A_BYTE));
+    inner.leftovers = Pause { since: now, nanos };
+    found.map(|(table, part, _)| Command::Merge { table, parts: vec![part] })
+}
+
+fn next_part<'a>(inner: &'a Inner, options: &ShardOptions, now: i64, held: LogHeld) -> Option<(TableId, &'a OpenPart)> {
+    let memory = options.merge_memory.saturating_sub(working_bytes(std::iter::empty()));
     inner.tables.iter().find_map(|(id, table)| {
         let schema = table.schema().filter(|schema| has_lost_columns(schema))?;
         let rests = schema.defined_at.is_some_and(|at| now.abs_diff(at.0) < REST_NANOS);
@@ -23,20 +48,19 @@ pub(super) fn merge(inner: &Inner, options: &ShardOptions, now: i64, held: LogHe
             return None;
         }
         let may_merge = |p: &&OpenPart| {
-            let fits = held.room.is_none_or(|room| p.entry.bytes <= room);
+            let fits = held.room.is_none_or(|room| p.entry.bytes <= room) && p.merge_memory <= memory;
             fits && !inner.keeps(*id, p) && !p.reader.is_damaged() && !p.unmerged
         };
         let mut older = table.parts.values().filter(|p| p.reader.footer.schema_version < schema.version).peekable();
         older.peek()?;
         let stored: BTreeSet<ColumnId> = schema.stored_columns().map(|c| c.id).collect();
-        let part = older.filter(may_merge).find(|p| has_leftovers(table, p, &stored))?;
-        Some(Command::Merge { table: *id, parts: vec![part.entry.id] })
+        Some((*id, older.filter(may_merge).find(|p| has_leftovers(table, p, &stored))?))
     })
 }
 
 /// Spares most tables a look at their parts: ids are given out one after the other, from 1 on.
 fn has_lost_columns(schema: &TableSchema) -> bool {
-    schema.given_ids as usize > schema.columns.len() + 1
+    schema.next_column() as usize > schema.columns.len() + 1
 }
 
 /// Whether a part has other columns than these. The marks that a table needs no more tell nothing, and take next to no room.

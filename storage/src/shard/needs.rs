@@ -88,7 +88,7 @@ fn is_small(part: &OpenPart, options: &ShardOptions, most_rows: u64) -> bool {
 impl Shard {
     /// Commands that the group's leader should propose now. Propose each and wait until it is applied before asking again.
     pub fn needs(&self, now: UnixNanos, held: LogHeld) -> Vec<Command> {
-        let inner = self.lock();
+        let mut inner = self.lock();
         if inner.poisoned.is_some() {
             return Vec::new();
         }
@@ -132,9 +132,9 @@ impl Shard {
             let picked = candidates.iter().find_map(|p| pick(p, in_order, &self.options, largest, now.0));
             out.extend(picked.map(|parts| Command::Merge { table: *id, parts }));
         }
-        // All else comes first: nothing waits for this.
+        // All else comes first.
         if out.is_empty() && inner.jobs.is_empty() {
-            out.extend(leftovers::merge(&inner, &self.options, now.0, held));
+            out.extend(leftovers::merge(&mut inner, &self.options, now.0, held));
         }
         out
     }
@@ -165,14 +165,16 @@ fn flushes(inner: &Inner, options: &ShardOptions, now: i64, held: LogHeld) -> Ve
     // So it is from half of the headroom of writes on: where queries keep all the rest, only a flush gives that back.
     let (used, limit) = (options.memtables.used(), options.memtables.limit());
     let (headroom_used, headroom) = options.write_headroom();
+    let is_pressed = headroom_used * 2 > headroom;
+    let is_nearly_spent = used * 5 > limit * 4 || is_pressed && used * 4 > headroom;
     let flushing = inner.jobs.iter().any(|j| matches!(j.kind, JobKind::Flush { .. }));
     let closed: u64 = inner.tables.values().map(Table::frozen_weight).sum();
     let filling: u64 = open.iter().map(|(_, t)| t.active.weight).sum();
     if wanted.is_empty()
-        && (used * 2 > limit || headroom_used * 2 > headroom)
+        && (used * 2 > limit || is_pressed)
         && closed <= filling
         && let Some((id, t)) = open.iter().max_by_key(|(_, t)| t.active.weight)
-        && (t.active.weight >= limit / WORTH_A_FLUSH || (used * 5 > limit * 4 && !flushing))
+        && (t.active.weight >= limit / WORTH_A_FLUSH || (is_nearly_spent && !flushing))
     {
         wanted.push(**id);
     }

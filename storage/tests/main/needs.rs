@@ -270,16 +270,17 @@ fn a_part_is_merged_by_itself_once_its_table_has_lost_a_column() {
     assert!(due(60, LogHeld::default()).is_empty(), "a mark is not worth it");
     step(Command::RegisterSchema(with(3, 1)));
     assert!(due(1, LogHeld::default()).is_empty(), "another ALTER may follow");
-    assert!(due(60, LogHeld { room: Some(1), ..LogHeld::default() }).is_empty());
+    assert!(due(70, LogHeld { room: Some(1), ..LogHeld::default() }).is_empty());
     stopped.set(Some(first.id), Merges::All, true);
-    assert!(due(60, LogHeld::default()).is_empty());
+    assert!(due(80, LogHeld::default()).is_empty());
     stopped.set(Some(first.id), Merges::All, false);
-    let (bytes, merges) = (shard.parts()[0].bytes_on_disk, due(60, LogHeld::default()));
+    assert!(due(81, LogHeld::default()).is_empty(), "it has just looked");
+    let (bytes, merges) = (shard.parts()[0].bytes_on_disk, due(90, LogHeld::default()));
     assert!(matches!(&merges[..], [Command::Merge { parts, .. }] if parts.len() == 1), "{merges:?}");
     merges.into_iter().for_each(&mut step);
     assert!(shard.parts()[0].bytes_on_disk < bytes);
     assert_eq!(ordered(read(&shard, 0, &first)), ordered((0..1000).map(|n| vec![Value::UInt(n)]).collect()));
-    assert!(due(60, LogHeld::default()).is_empty());
+    assert!(due(100, LogHeld::default()).is_empty());
 }
 
 #[test]
