@@ -404,9 +404,12 @@ impl<'a> Binder<'a> {
             source.scan.as_ref().is_some_and(|scan| scan.borrow().columns.iter().any(|(own, ..)| own == id))
         };
         if let ("arrayElement", Type::Map(k, _), [of, key]) = (name, map, args)
+            && let (Type::FixedString(n), Some(Value::Bytes(text))) = (k.without_low_cardinality(), key.as_literal())
+            && text.len() < *n as usize
             && s.sources.iter().any(stored)
-            && let Some(key) = super::map_search::as_stored_key(k.without_low_cardinality(), key, &self.env.context)?
         {
+            // Of a table's own map a shorter text means the key that it is filled up to.
+            let key = super::cast(key.clone(), k.without_low_cardinality(), &self.env.context)?;
             return self.simple_call(name, vec![of.clone(), key]).map(Some);
         }
         let (access, ty) = match (name, args.len(), map) {

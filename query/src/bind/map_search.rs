@@ -40,17 +40,6 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
     Ok(None)
 }
 
-/// The key that a constant means in `m[x]` of a table's own map, where ClickHouse reads a subcolumn: a shorter text is filled up, and
-/// a float, which it seeks in no other map, is found. None where it means what it does anywhere.
-pub(super) fn as_stored_key(key: &Type, x: &Expr, context: &EvalContext) -> Result<Option<Expr>> {
-    let is_converted = match (key, x.as_literal()) {
-        (_, None) => false,
-        (Type::FixedString(n), Some(Value::Bytes(text))) => text.len() < *n as usize,
-        _ => key.is_float() && x.ty.is_float(),
-    };
-    is_converted.then(|| cast(x.clone(), key, context)).transpose()
-}
-
 /// `m[x]` wraps an integer or a day to the type of the keys, as ClickHouse does. None where that changes no value.
 fn as_key(key: &Type, x: &Expr, context: &EvalContext) -> Result<Option<Expr>> {
     let shape = match (key.base(), x.ty.base()) {
