@@ -3,7 +3,6 @@
 
 use super::nested::structure;
 use super::storable::Storable;
-use super::views::is_front;
 use crate::bind::{Binder, cast};
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
@@ -137,22 +136,14 @@ impl Completer {
         Completer::computing(env, schema, |_| true)
     }
 
-    /// For rows that come through other tables (see [`super::views::Way::completing`]). A NULL that one of them hands on is a value,
-    /// and stands for no default.
+    /// For rows that come through other tables (see [`super::views::Way::completing`]).
     pub(super) fn behind(
         env: &Arc<QueryEnv>,
         fronts: Vec<Arc<TableSchema>>,
         schema: Arc<TableSchema>,
     ) -> Result<Completer> {
-        let mut is_handed_on = false;
-        let mut next = |table: Arc<TableSchema>| -> Result<Completer> {
-            let mut own = Completer::new(env, table)?;
-            own.null_as_default &= !is_handed_on;
-            is_handed_on |= is_front(&own.schema);
-            Ok(own)
-        };
-        let fronts = fronts.into_iter().map(&mut next).collect::<Result<_>>()?;
-        Ok(Completer { fronts, ..next(schema)? })
+        let fronts = fronts.into_iter().map(|front| Completer::new(env, front)).collect::<Result<_>>()?;
+        Ok(Completer { fronts, ..Completer::new(env, schema)? })
     }
 
     /// With the expressions of some columns alone: the others are given, or left out.
@@ -216,12 +207,10 @@ impl Completer {
         })
     }
 
-    /// The rows are those of `INSERT … SELECT`, under this `insert_null_as_default`. It holds for the first table on their way.
+    /// The rows are those of `INSERT … SELECT`, under this `insert_null_as_default`.
     pub(super) fn expect_query(&mut self, null_as_default: bool) {
-        match self.fronts.first_mut() {
-            Some(first) => first.expect_query(null_as_default),
-            None => (self.of_query, self.null_as_default) = (true, null_as_default),
-        }
+        self.fronts.iter_mut().for_each(|front| front.expect_query(null_as_default));
+        (self.of_query, self.null_as_default) = (true, null_as_default);
     }
 
     /// The rows are those of a format. It is read for the first table on their way: the others get values.

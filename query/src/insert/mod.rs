@@ -8,7 +8,6 @@ mod complete;
 mod file;
 mod fold;
 mod halves;
-mod handed_on;
 mod ids;
 mod input;
 mod made;

@@ -5,7 +5,6 @@
 //! already is not given in again.
 
 use super::complete::Completer;
-use super::handed_on::takes_all;
 use super::otlp::{completes, is_of_definition, kept_for_later};
 use super::part_order::{is_small, sorted};
 use super::partitions::Touched;
@@ -359,7 +358,7 @@ pub(super) struct Way {
 }
 
 /// # Errors
-/// Those of [`takes_all`] for a Distributed table or one `AS remote(…)`. A Buffer table leaves out what its table does not take.
+/// 16 where a Distributed table or one `AS remote(…)` has a column that its table has not. A Buffer table leaves such a one out.
 pub(super) fn way_to_rows(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Way> {
     let mut passed: Vec<Arc<TableSchema>> = Vec::new();
     let target = follow(env, table, &mut |t| passed.extend(is_front(t).then(|| Arc::clone(t))))?;
@@ -374,11 +373,14 @@ pub(super) fn way_to_rows(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Wa
             }
             fronts.push(Arc::clone(front));
         }
-        let open = env.settings.bool_or("insert_allow_materialized_columns", false)?;
-        if front.engine != Storage::Buffer {
-            takes_all(front, next, open)?;
+        if front.engine != Storage::Buffer
+            && let Some(lost) = front.stored_columns().find(|c| c.insertable() && next.column_named(&c.name).is_none())
+        {
+            let text = format!("No such column {} in table {}", lost.name, next.table_ref());
+            return Err(Error::new(Code::NoSuchColumnInTable, text));
         }
         // What is given to a Buffer table for a column that the next one computes gets no further.
+        let open = env.settings.bool_or("insert_allow_materialized_columns", false)?;
         let ends = |c: &ColumnDef, own: &ColumnDef| {
             front.engine == Storage::Buffer
                 && (own.default_kind != c.default_kind || open && c.default_kind == DefaultKind::Materialized)
