@@ -185,7 +185,7 @@ fn can_be(key: &Type, value: &Value) -> bool {
 
 /// States of sumMap that get the entries of the chosen keys.
 fn filtered(name: &'static str, parameters: &[Value], types: &[Type]) -> Result<Box<dyn States>> {
-    let key = items(name, types)?.into_iter().next().unwrap_or(Type::Nothing);
+    let key = items(name, types)?.first().map_or(Type::Nothing, Type::without_names);
     let carrier = key.carrier();
     let converter = RowConverter::new(vec![SortField::new(carrier.clone())]).map_err(internal)?;
     let mut keys: Vec<Value> = chosen(name, parameters)?.iter().filter(|v| can_be(&key, v)).cloned().collect();
