@@ -91,6 +91,8 @@ pub struct Service {
     pub(crate) connections: Arc<Connections>,
     /// What requests hold before they are queries: forms, external tables.
     pub(crate) budget: Arc<Budget>,
+    /// What long heads of HTTP hold. Anybody may send one, so it is not that of INSERTs, nor their headroom.
+    pub(crate) heads: Arc<Budget>,
     pub stalls: Arc<Stalls>,
     pub(crate) options: ListenerOptions,
 }
@@ -114,8 +116,10 @@ impl Service {
         let display_name = backend.facts().host_name.to_string();
         let sessions = Sessions::default();
         let (budget, engine) = (node.child("client requests", node.limit() / 4), Arc::clone(&backend));
+        let heads =
+            node.leaving(olly_types::limits::write_headroom(node.limit())).child("heads of requests", node.limit() / 8);
         let stalls = Stalls::new(node, move || engine.refused_places());
-        Arc::new(Service { backend, auth, display_name, sessions, connections, budget, stalls, options })
+        Arc::new(Service { backend, auth, display_name, sessions, connections, budget, heads, stalls, options })
     }
 
     /// [`Auth::check`], of which failures are counted.

@@ -107,3 +107,22 @@ def test_many_small_memtables_do_not_keep_the_headroom(own):
     for table in tables * 10:
         row = os.urandom(25_000).hex()
         until(lambda: code_of(server, f"INSERT INTO {table} FORMAT TSV", body=row.encode()) == 0, what=f"INSERT into {table}")
+
+
+def test_connections_that_had_a_long_url_keep_no_memory(own):
+    server = own("--memory", "256MiB").start()
+    server.query("CREATE TABLE t (s String) ENGINE = MergeTree ORDER BY tuple()")
+    with contextlib.ExitStack() as stack:
+        for _ in range(60):
+            assert stack.enter_context(contextlib.closing(server.client())).query("SELECT 1", param_a="a" * 900_000) == "1\n"
+        server.query("INSERT INTO t FORMAT TSV", body=b"a" * 3_000_000)
+
+
+@pytest.mark.parametrize("encoding", ["gzip", "lz4", "zstd", "br"])
+def test_a_short_answer_is_encoded_however_full_the_memory_is(own, encoding):
+    server = own("--memory", "256MiB").start()
+    fill_memory(server)
+    with contextlib.closing(server.client()) as client:
+        client.raw("SHOW PROCESSLIST", headers={"Accept-Encoding": encoding})
+        client.raw("SELECT 1 FORMAT Null", headers={"Accept-Encoding": encoding})
+        assert client.headers["content-encoding"] == encoding

@@ -1,6 +1,7 @@
 //! Content encodings, and a response's bytes on their way out: ClickHouse's frames, then an encoding.
 
 use crate::compress::{Method, compress};
+use crate::input::asked_for;
 use lz4_flex::frame::{BlockSize, FrameInfo};
 use olly_query::expr::turn::apart;
 use olly_types::budget::{Budget, Reservation};
@@ -158,11 +159,18 @@ fn brief(encoding: Encoding, level: u32) -> usize {
     }
 }
 
+/// An encoder of so many bytes at most asks for them only when it has had more than a short answer: it has touched few of them by then,
+/// and that answer goes out however full the memory is.
+const SMALL: u64 = 4 << 20;
+
 /// Encodes what a writer gives.
 pub struct Encoder {
     frames: bool,
     /// With the memory that it works in. None also once it has finished.
     coder: Option<(Box<dyn Coder>, Reservation)>,
+    /// The memory that a [`SMALL`] one has not asked for yet, and the bytes that it has had.
+    owed: u64,
+    pushed: usize,
     /// See [`brief`].
     brief: usize,
 }
@@ -175,13 +183,16 @@ impl Encoder {
     /// # Errors
     /// 241 where `memory` has no room for it: at its highest levels an encoder takes hundreds of MiB, however short its input.
     pub fn new(frames: bool, encoding: Option<Encoding>, level: u32, memory: &Arc<Budget>) -> Result<Encoder> {
-        let Some(encoding) = encoding else { return Ok(Encoder { frames, coder: None, brief: usize::MAX }) };
+        let plain = Encoder { frames, coder: None, owed: 0, pushed: 0, brief: usize::MAX };
+        let Some(encoding) = encoding else { return Ok(plain) };
+        let working = working_bytes(encoding, level);
+        let owed = if working <= SMALL { working } else { 0 };
         let held = memory
-            .reserve(working_bytes(encoding, level))
+            .reserve(working - owed)
             .map_err(Error::from)
             .map_err(|e| Error { message: format!("{}. Encoding {} needs it", e.message, encoding.name()), ..e })?;
         let coder = coder(encoding, level).map_err(failed)?;
-        Ok(Encoder { frames, coder: Some((coder, held)), brief: brief(encoding, level) })
+        Ok(Encoder { coder: Some((coder, held)), owed, brief: brief(encoding, level), ..plain })
     }
 
     /// A short text as a whole, at the lowest level and whatever memory there is: it may tell that there is none.
@@ -191,6 +202,9 @@ impl Encoder {
     }
 
     /// Takes bytes and gives what can be sent now.
+    ///
+    /// # Errors
+    /// 241, once, where there is no memory for it: it still takes the text of that error.
     pub fn push(&mut self, bytes: &[u8]) -> Result<Vec<u8>> {
         let mut framed = Vec::new();
         let bytes = if self.frames {
@@ -199,7 +213,11 @@ impl Encoder {
         } else {
             bytes
         };
-        let Some((coder, _)) = &mut self.coder else { return Ok(bytes.to_vec()) };
+        let Some((coder, held)) = &mut self.coder else { return Ok(bytes.to_vec()) };
+        self.pushed += bytes.len();
+        if asked_for(self.pushed) > 0 {
+            held.grow(std::mem::take(&mut self.owed))?;
+        }
         let mut encode = || coder.write_all(bytes).and_then(|()| coder.flush()).map_err(failed);
         if bytes.len() > self.brief {
             apart(|_| encode())?;

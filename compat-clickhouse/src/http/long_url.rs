@@ -13,6 +13,7 @@ use hyper::http::request::Parts;
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result};
 use parking_lot::Mutex;
+use std::sync::Arc;
 
 /// Bytes of a query string that hyper gets before any are taken.
 const KEPT: usize = 32 << 10;
@@ -22,8 +23,24 @@ const QUERY_BYTES: usize = 1 << 20;
 /// What a connection has read of its next request's first line.
 pub struct LongUrls {
     line: Mutex<Line>,
-    /// For the longest head so far: hyper keeps its buffer as long as the connection.
-    held: Mutex<Reservation>,
+    held: Mutex<Held>,
+}
+
+/// The memory of a connection's heads.
+struct Held {
+    memory: Reservation,
+    /// Bytes of the longest that hyper has seen: it keeps its buffer as long as the connection.
+    longest: usize,
+}
+
+impl Held {
+    /// For a head of which hyper has `seen` so many bytes while others were `taken`, and for the copy that is made of them.
+    fn resize(&mut self, seen: usize, taken: usize) -> Result<()> {
+        let longest = self.longest.max(seen);
+        self.memory.resize(asked_for(2 * (longest + taken)) as u64)?;
+        self.longest = longest;
+        Ok(())
+    }
 }
 
 #[derive(Default)]
@@ -85,11 +102,14 @@ enum At {
 
 /// The query string of a request whose URL was shortened.
 #[derive(Clone)]
-struct Whole(String);
+struct Whole {
+    text: String,
+    _memory: Arc<Reservation>,
+}
 
 /// A request's query string, however long it is.
 pub fn query_string(request: &Parts) -> Option<&str> {
-    request.extensions.get::<Whole>().map(|whole| whole.0.as_str()).or(request.uri.query())
+    request.extensions.get::<Whole>().map(|whole| whole.text.as_str()).or(request.uri.query())
 }
 
 impl Line {
@@ -118,7 +138,7 @@ impl Line {
 impl LongUrls {
     /// `held`: nothing yet, of the memory that heads may have.
     pub fn new(held: Reservation) -> LongUrls {
-        LongUrls { line: Mutex::default(), held: Mutex::new(held) }
+        LongUrls { line: Mutex::default(), held: Mutex::new(Held { memory: held, longest: 0 }) }
     }
 
     /// To be called before each read. Only then is it sure that what hyper got is a head alone, without the beginning of a body.
@@ -126,18 +146,8 @@ impl LongUrls {
     /// # Errors
     /// 241 where there is no memory for it.
     pub fn hold_unfinished(&self) -> Result<()> {
-        let bytes = {
-            let line = self.line.lock();
-            line.given + line.taken.len()
-        };
-        self.hold(bytes)
-    }
-
-    /// Holds a head of so many bytes, and the copy that is made of them.
-    fn hold(&self, bytes: usize) -> Result<()> {
-        let mut held = self.held.lock();
-        let more = (asked_for(2 * bytes) as u64).saturating_sub(held.bytes());
-        Ok(held.grow(more)?)
+        let line = self.line.lock();
+        self.held.lock().resize(line.given, line.taken.len())
     }
 
     /// Takes out of bytes that were just read what hyper is not to see. Gives how many are left at their beginning.
@@ -178,8 +188,10 @@ impl LongUrls {
     pub fn restore(&self, request: &mut Parts, body: Fate) -> Result<()> {
         let next = Line { behind: Some(body), ..Line::default() };
         let Line { kept, taken, headers, .. } = std::mem::replace(&mut *self.line.lock(), next);
-        let url = request.uri.path_and_query().map_or(0, |url| url.as_str().len()) + taken.len();
-        self.hold(url + request.headers.iter().map(|(name, value)| name.as_str().len() + value.len()).sum::<usize>())?;
+        let url = request.uri.path_and_query().map_or(0, |url| url.as_str().len());
+        let seen = url + request.headers.iter().map(|(name, value)| name.as_str().len() + value.len()).sum::<usize>();
+        let mut held = self.held.lock();
+        held.resize(seen, 0)?;
         if taken.is_empty() {
             return Ok(());
         }
@@ -198,7 +210,8 @@ impl LongUrls {
             return Err(Error::new(Code::BadArguments, text));
         }
         let end = str::from_utf8(&taken).map_err(|_| Error::new(Code::BadArguments, "The URL is not UTF-8"))?;
-        request.extensions.insert(Whole([begin, end].concat()));
+        let memory = Arc::new(held.memory.budget().reserve(asked_for(2 * end.len()) as u64)?);
+        request.extensions.insert(Whole { text: [begin, end].concat(), _memory: memory });
         Ok(())
     }
 }

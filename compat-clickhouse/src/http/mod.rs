@@ -76,7 +76,7 @@ pub async fn serve(listener: TcpListener, service: Arc<Service>, stop: Cancellat
 }
 
 async fn serve_one(socket: TcpStream, peer: SocketAddr, service: Arc<Service>, stop: CancellationToken) {
-    let urls = Arc::new(long_url::LongUrls::new(service.budget.empty()));
+    let urls = Arc::new(long_url::LongUrls::new(service.heads.empty()));
     let (socket, wire) = wire::split(socket, service.options.waits.send, Some(Arc::clone(&urls)));
     let watched = Arc::clone(&wire);
     let handle = move |request: Request<Incoming>| {
