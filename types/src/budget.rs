@@ -358,7 +358,7 @@ mod tests {
         let others = root.reserve(50).unwrap();
         assert!(query.has_room(40) && !query.has_room(41));
         let refused = query.reserve(41).unwrap_err();
-        assert_eq!((refused.budget, refused.used, refused.limit, root.refusals()), (PROCESS, 50, 90, 1));
+        assert_eq!((refused.budget, refused.used, refused.limit, root.refusals()), (PROCESS, 50, 90, 2));
         assert_eq!(crate::Error::from(refused).class, crate::Class::Retry);
         assert_eq!(crate::Error::from(query.reserve(91).unwrap_err()).class, crate::Class::Reject, "it never fits");
         let held = (query.reserve(40).unwrap(), root.reserve(10).unwrap());

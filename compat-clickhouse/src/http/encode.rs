@@ -137,13 +137,14 @@ fn coder(encoding: Encoding, level: u32) -> io::Result<Box<dyn Coder>> {
     })
 }
 
-/// The memory that an encoder takes for its window and its tables: what the allocator counted of each level, rounded up to MiB.
+/// The memory that an encoder takes for its window and its tables: what the C library counted of each level, in MiB; a quarter more for those
+/// that are written in Rust, whose allocator rounds sizes up (`server/src/allocator.rs` has the test).
 fn working_bytes(encoding: Encoding, level: u32) -> u64 {
     let from_level_1: &[u64] = match encoding {
         Encoding::Zstd => &[2, 3, 4, 5, 6, 6, 8, 8, 15, 25, 25, 45, 37, 53, 69, 37, 57, 58, 90, 194, 386, 834],
-        Encoding::Brotli => &[4, 4, 4, 8, 10, 14, 18, 26, 44],
+        Encoding::Brotli => &[4, 4, 4, 11, 14, 19, 24, 34, 56],
         Encoding::Xz => &[9, 17, 32, 48, 94, 94, 186, 370, 674],
-        Encoding::Bzip2 => &[2, 2, 3, 4, 5, 5, 6, 7, 8],
+        Encoding::Bzip2 => &[2, 3, 4, 5, 6, 7, 8, 9, 10],
         Encoding::Lz4 | Encoding::Snappy | Encoding::Gzip | Encoding::Deflate => &[1],
     };
     from_level_1[(level as usize).clamp(1, from_level_1.len()) - 1] << 20
