@@ -7,7 +7,6 @@ import pytest
 
 from lib.server import QueryError
 from lib.wait import ENDLESS, running, until
-from test_system_tables import exported
 
 
 def logged(db, columns, sql, body=None, **settings):
@@ -88,7 +87,7 @@ def test_the_summary_of_an_answer_without_bytes_is_of_all_rows(db):
 
 
 def test_a_wrong_password_is_counted(server):
-    before = exported(server)["logins_failed_total"]
+    before = server.metrics()["logins_failed_total"]
     with pytest.raises(QueryError, match="Code: 516"):
         server.client(user="eve", password="guess").query("SELECT 1")
-    assert exported(server)["logins_failed_total"] == before + 1
+    assert server.metrics()["logins_failed_total"] == before + 1

@@ -7,7 +7,6 @@ from lib.peer import own_database
 from lib.server import QueryError
 from lib.stored import held
 from lib.wait import until
-from test_system_tables import exported
 
 SOON = "SETTINGS merge_with_ttl_timeout = 1"
 COLUMNS = "k UInt32, t DateTime, days UInt16, v UInt64, s String"
@@ -49,7 +48,7 @@ def rewrites(server, table):
 
 
 def failures(server):
-    return exported(server)['merges_failed_total{kind="ttl"}']
+    return server.metrics()['merges_failed_total{kind="ttl"}']
 
 
 def test_parts_come_to_hold_what_clickhouse_has_after_its_merges(node, tmp_path_factory):
