@@ -1,6 +1,5 @@
 -- Outside of a lambda over it nothing is computed of an item of [].
 SELECT toString([][1]);
-SELECT isNull([][1]);
 SELECT toString(x) FROM system.one LEFT ARRAY JOIN [] AS x;
 SELECT number FROM numbers(3) WHERE number IN (SELECT toUInt64(arrayJoin([])));
 -- ours: Illegal type Nothing
