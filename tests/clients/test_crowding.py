@@ -3,6 +3,7 @@ import contextlib
 import itertools
 import os
 
+import clickhouse_connect
 import pytest
 from clickhouse_driver import Client
 
@@ -94,9 +95,11 @@ def test_what_readers_keep_leaves_room_to_writes(own):
         body = logs(number, 2000)
         until(lambda: post_otlp(server, body)[0] == 200, what=f"write {number}")
         until(lambda: code_of(server, "INSERT INTO t VALUES (1)") == 0, what=f"INSERT {number}")
+    with contextlib.closing(clickhouse_connect.get_client(host="127.0.0.1", port=server.port("clickhouse-http"))) as client:
+        client.insert("t", [[1]])
     assert server.peak_mib() < 256 + 64
     server.query("DROP TEMPORARY TABLE kept_0, kept_1, kept_2, kept_3, kept_4, kept_5", session_id="greedy")
-    assert server.query("SELECT (SELECT count() FROM otel_logs), count() FROM t") == "200000\t100\n"
+    assert server.query("SELECT (SELECT count() FROM otel_logs), count() FROM t") == "200000\t101\n"
 
 
 def test_many_small_memtables_do_not_keep_the_headroom(own):

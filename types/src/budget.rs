@@ -1,7 +1,7 @@
 //! One memory budget for the whole process (DESIGN D25). Everything that grows with input reserves from it.
 //!
 //! Invariant: the sum of live reservations never exceeds the limit of any budget on the path to the root, except by what
-//! [`Reservation::force`] records: memory that is in use already.
+//! [`Reservation::force`] records (memory that is in use already) and by [allowances](Budget::child_with_allowance).
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
@@ -41,6 +41,8 @@ pub struct Budget {
     parent: Option<Arc<Budget>>,
     /// Bytes of the parent that it leaves to others.
     leaves: u64,
+    /// So long as it holds no more bytes than these, those above it are told and not asked.
+    allowance: u64,
     hooks: Hooks,
 }
 
@@ -98,7 +100,7 @@ impl Budget {
 
     fn new(name: &'static str, limit: u64, parent: Option<Arc<Budget>>) -> Budget {
         let (used, peak, wanted, refusals) = Default::default();
-        Budget { name, limit, used, peak, wanted, refusals, parent, leaves: 0, hooks: Hooks::default() }
+        Budget { name, limit, used, peak, wanted, refusals, parent, leaves: 0, allowance: 0, hooks: Hooks::default() }
     }
 
     /// Names what gives memory back when the process' budget is spent: others come before a cache. The first one counts.
@@ -141,9 +143,14 @@ impl Budget {
         Arc::new(Budget::new(name, limit, Some(Arc::clone(self))))
     }
 
-    /// Another part of what this is a part of; of the process' budget, a part.
+    /// A part that gets its first `allowance` bytes however little is left. For those of which there are only so many at once.
+    pub fn child_with_allowance(self: &Arc<Self>, name: &'static str, limit: u64, allowance: u64) -> Arc<Budget> {
+        Arc::new(Budget { allowance, ..Budget::new(name, limit, Some(Arc::clone(self))) })
+    }
+
+    /// Another part of what this is a part of, with as large an allowance; of the process' budget, a part.
     pub fn sibling(self: &Arc<Self>, name: &'static str, limit: u64) -> Arc<Budget> {
-        self.parent.as_ref().unwrap_or(self).child(name, limit)
+        self.parent.as_ref().unwrap_or(self).child_with_allowance(name, limit, self.allowance)
     }
 
     /// All of this budget, for those who get nothing where less than `headroom` bytes of it would stay free. Having no limit of its own,
@@ -191,17 +198,18 @@ impl Budget {
         let take = || self.used.try_update(Ordering::Relaxed, Ordering::Relaxed, |used| with(used, bytes, limit));
         let before = self.making_room(bytes, limit, take)?;
         self.wanted.fetch_max(before + bytes, Ordering::Relaxed);
-        if let Some((parent, limit)) = self.above()
-            && let Err(e) = parent.grow_within(bytes, limit)
-        {
-            self.used.fetch_sub(bytes, Ordering::Relaxed);
-            return Err(e);
+        match self.above() {
+            Some((parent, _)) if before + bytes <= self.allowance => parent.force(bytes),
+            Some((parent, limit)) => {
+                parent.grow_within(bytes, limit).inspect_err(|_| _ = self.used.fetch_sub(bytes, Ordering::Relaxed))?;
+            }
+            None => {}
         }
         self.peak.fetch_max(before + bytes, Ordering::Relaxed);
         Ok(())
     }
 
-    /// Whether [`Budget::try_grow`] would give `bytes` now. Room is made in the same way, but nothing is taken or counted.
+    /// Whether [`Budget::try_grow`] would give `bytes` now, without an allowance. Room is made in the same way, but nothing is taken or counted.
     pub fn has_room(&self, bytes: u64) -> bool {
         bytes == 0 || self.has_room_within(bytes, self.limit)
     }
@@ -364,6 +372,16 @@ mod tests {
         let held = (query.reserve(40).unwrap(), root.reserve(10).unwrap());
         drop((others, held));
         assert_eq!((root.used(), query.used()), (0, 0));
+    }
+
+    #[test]
+    fn an_allowance_is_given_of_a_budget_that_is_spent() {
+        let root = Budget::root(100);
+        let (_all, query) = (root.reserve(100).unwrap(), root.leaving(10).child_with_allowance("query", 50, 5));
+        let held = (query.reserve(5).unwrap(), query.sibling("answer", 50).reserve(5).unwrap());
+        assert_eq!((query.reserve(1).unwrap_err().budget, query.used(), root.used()), (PROCESS, 5, 110));
+        drop(held);
+        assert_eq!(root.used(), 100);
     }
 
     #[test]

@@ -22,6 +22,9 @@ use std::time::Instant;
 /// Bytes of a query's text in lists and logs: ClickHouse's `log_queries_cut_to_length`.
 const SHOWN_TEXT: usize = 100_000;
 
+/// Bytes that a statement gets however full the memory is. Clients ask for the version, the settings and a table's columns before they insert.
+const ALLOWANCE: u64 = 256 << 10;
+
 /// A statement that is in the process list.
 pub(super) struct Admitted {
     pub statement: ast::Statement,
@@ -158,7 +161,7 @@ fn context(
         client: Arc::new(record.client.clone()),
         initial_query_id: initial.map_or(Arc::clone(&record.query_id), |(_, id)| id.as_str().into()),
         cancel,
-        memory: budget.child("for query", limit),
+        memory: budget.child_with_allowance("for query", limit, ALLOWANCE),
         ..context_of(shared, session, record.started)
     })
 }
