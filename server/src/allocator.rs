@@ -1,4 +1,4 @@
-//! The allocator, and what it keeps of memory that was freed.
+//! The allocator, and what it keeps of memory that was freed. zstd and xz are written in C, and have the C library's.
 
 use std::ffi::CStr;
 use std::ptr::null_mut;
@@ -6,9 +6,28 @@ use std::ptr::null_mut;
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
+#[cfg(target_env = "gnu")]
+// SAFETY: as in malloc.h. Neither takes a pointer, and both may be called by any thread at any time.
+unsafe extern "C" {
+    safe fn mallopt(parameter: std::ffi::c_int, value: std::ffi::c_int) -> std::ffi::c_int;
+    safe fn malloc_trim(pad: usize) -> std::ffi::c_int;
+}
+
+/// To be called before there are threads. glibc would give them arenas of their own, whose ends [`purge`] cannot give back: some
+/// hundred answers in zstd left 140 MiB there for good. One is enough, for its users allocate seldom.
+pub fn prepare() {
+    #[cfg(target_env = "gnu")]
+    {
+        const M_ARENA_MAX: std::ffi::c_int = -8;
+        mallopt(M_ARENA_MAX, 1);
+    }
+}
+
 /// Gives the freed pages of all arenas back to the operating system now, rather than within the second that the allocator
 /// takes by itself. Takes some milliseconds for a hundred MiB, and nothing where there are none. False: it did not.
 pub fn purge() -> bool {
+    #[cfg(target_env = "gnu")]
+    malloc_trim(0);
     // 4096 stands for all arenas (MALLCTL_ARENAS_ALL, jemalloc(3)).
     let name = c"arena.4096.purge";
     // SAFETY: the name ends with a zero byte; a command without a value neither reads nor writes through the null pointers.

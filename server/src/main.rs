@@ -87,6 +87,7 @@ const IO_ERROR: u8 = 74;
 const WRONG_COMMAND: u8 = 2;
 
 fn main() -> ExitCode {
+    allocator::prepare();
     let cli = Cli::parse();
     olly_compat_clickhouse::format::quiet_decoder_panics();
     let result = match cli.command {
