@@ -67,6 +67,8 @@ pub struct Held<'a> {
     bytes: u64,
     /// Those of them that are for the decoder to work with: the most that it has asked to keep.
     kept: usize,
+    /// Only what is [`asked_for`] is reserved.
+    is_request: bool,
     cancel: Option<&'a CancelToken>,
 }
 
@@ -76,7 +78,12 @@ impl<'a> Held<'a> {
 
     pub fn new(input: &'a mut dyn Input, memory: &'a mut Reservation) -> Self {
         let bytes = memory.bytes();
-        Held { input, memory, bytes, kept: 0, cancel: None }
+        Held { input, memory, bytes, kept: 0, is_request: false, cancel: None }
+    }
+
+    /// For what comes ahead of a query and stays as long: a short one takes no step of the share that all requests have.
+    pub fn of_request(input: &'a mut dyn Input, memory: &'a mut Reservation) -> Self {
+        Held { is_request: true, ..Held::new(input, memory) }
     }
 
     /// No more is given once the query must end: for sources that never wait, so that nobody else could look.
@@ -101,7 +108,8 @@ impl Input for Held<'_> {
     }
     fn hold(&mut self, bytes: usize) -> Result<()> {
         self.bytes += bytes as u64;
-        if self.bytes > self.memory.bytes() {
+        let is_short = self.is_request && asked_for(self.bytes as usize) == 0;
+        if self.bytes > self.memory.bytes() && !is_short {
             self.cancel.map_or(Ok(()), CancelToken::check)?;
             self.memory.resize(self.bytes.next_multiple_of(Self::STEP))?;
         }

@@ -89,9 +89,11 @@ pub struct Service {
     pub display_name: String,
     pub(crate) sessions: Sessions,
     pub(crate) connections: Arc<Connections>,
-    /// What requests hold before they are queries: forms, external tables.
+    /// What requests hold beside their queries: long statements, and the buffers of INSERTs.
     pub(crate) budget: Arc<Budget>,
-    /// What long heads of HTTP hold. Anybody may send one, so it is not that of INSERTs, nor their headroom.
+    /// Forms and external tables, which readers send: no part of that, nor of the headroom of writes.
+    pub(crate) forms: Arc<Budget>,
+    /// Likewise long heads of HTTP, which anybody may send.
     pub(crate) heads: Arc<Budget>,
     pub stalls: Arc<Stalls>,
     pub(crate) options: ListenerOptions,
@@ -116,10 +118,11 @@ impl Service {
         let display_name = backend.facts().host_name.to_string();
         let sessions = Sessions::default();
         let (budget, engine) = (node.child("client requests", node.limit() / 4), Arc::clone(&backend));
-        let heads =
-            node.leaving(olly_types::limits::write_headroom(node.limit())).child("heads of requests", node.limit() / 8);
+        let of_readers = node.leaving(olly_types::limits::write_headroom(node.limit()));
+        let forms = of_readers.child("forms and external tables", node.limit() / 4);
+        let heads = of_readers.child("heads of requests", node.limit() / 8);
         let stalls = Stalls::new(node, move || engine.refused_places());
-        Arc::new(Service { backend, auth, display_name, sessions, connections, budget, heads, stalls, options })
+        Arc::new(Service { backend, auth, display_name, sessions, connections, budget, forms, heads, stalls, options })
     }
 
     /// [`Auth::check`], of which failures are counted.

@@ -1,4 +1,5 @@
 """Readers that take all memory or all places of queries: they stay within the budget, and writes go on."""
+import concurrent.futures
 import contextlib
 import itertools
 import os
@@ -67,6 +68,7 @@ def test_clients_that_do_not_read_give_half_of_the_places_back(own, listener):
         for _ in range(100):
             unread(server, listener, stack, SMALL)
         until(lambda: fill(server, "running_queries") == fill(server, "stalled_queries") == 1, 120, "all places taken")
+        server.query("DESCRIBE TABLE t")
         server.query("INSERT INTO t VALUES (1)")
         assert cut_off(server) == 0, "while nobody is refused"
         assert code_of(server, "INSERT INTO t SELECT 2") == 202
@@ -129,3 +131,40 @@ def test_a_short_answer_is_encoded_however_full_the_memory_is(own, encoding):
         client.raw("SHOW PROCESSLIST", headers={"Accept-Encoding": encoding})
         client.raw("SELECT 1 FORMAT Null", headers={"Accept-Encoding": encoding})
         assert client.headers["content-encoding"] == encoding
+
+
+def test_queries_that_run_or_come_slowly_take_nothing_of_the_share_of_inserts(own):
+    server, rows = own("--memory", "256MiB").start(), (b"a" * 99 + b"\n") * 10_000
+    server.query("CREATE TABLE t (s String) ENGINE = MergeTree ORDER BY tuple()")
+    form = (b"POST /?query=SELECT+1&e_structure=a+String HTTP/1.1\r\nContent-Type: multipart/form-data; boundary=B\r\nContent-Length: 90000000\r\n\r\n"
+            b'--B\r\nContent-Disposition: form-data; name="e"; filename="e"\r\n\r\n')
+    with contextlib.ExitStack() as stack:
+        for _ in range(70):
+            unread(server, "clickhouse-native", stack, "SELECT sleepEachRow(3) FROM system.numbers SETTINGS max_block_size = 1")
+        until(lambda: fill(server, "running_queries") == 0.7, what="seventy queries")
+        for _ in range(100):
+            with contextlib.suppress(ConnectionError):
+                stack.enter_context(connect(server, "clickhouse-http", form + rows))
+        until(server.is_idle, what="forms that wait")
+        server.query("INSERT INTO t FORMAT TSV", body=rows)
+        with Client("127.0.0.1", server.port("clickhouse-native"), compression="lz4") as client:
+            client.execute("INSERT INTO t VALUES", [("a",)])
+
+
+def test_what_encoders_in_c_have_freed_goes_back(own):
+    server = own("--memory", "256MiB").start()
+
+    def ask(_):
+        with contextlib.closing(server.client()) as client, contextlib.suppress(QueryError):
+            client.raw("SELECT rand64() FROM numbers(100000)", headers={"Accept-Encoding": "zstd"})
+
+    before = server.metrics()["memory_resident_bytes"]
+    with concurrent.futures.ThreadPoolExecutor(60) as pool:
+        list(pool.map(ask, range(180)))
+
+    def is_back():
+        # Freed pages go back before a query is refused.
+        assert code_of(server, "SELECT randomString(1000000) FROM numbers(230) FORMAT Null SETTINGS max_memory_usage = '256M'") in (0, 241)
+        return server.metrics()["memory_resident_bytes"] < before + (50 << 20)
+
+    until(is_back, what="the memory of the encoders")

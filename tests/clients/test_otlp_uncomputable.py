@@ -136,10 +136,11 @@ def test_a_later_replica_takes_no_rows(own, service):
     ("EXCHANGE TABLES otel_logs AND last", "DROP TABLE otel_logs"),
     ("DETACH TABLE first", "ATTACH TABLE first"),
     ("DROP TABLE last", "DROP VIEW second"),
+    ("EXCHANGE TABLES last AND plain", "DROP VIEW second"),
 ])
 def test_a_probe_tells_that_a_definition_keeps_requests_out(own, service, broken, mended):
     server = own().start()
-    for sql in ("CREATE TABLE first (Body String) ENGINE = Null", "CREATE TABLE last (Body String) ORDER BY ()",
+    for sql in ("CREATE TABLE first (Body String) ENGINE = Null", "CREATE TABLE last (Body String) ORDER BY ()", "CREATE VIEW plain AS SELECT 'a' AS Body",
                 "CREATE MATERIALIZED VIEW v TO first AS SELECT Body FROM otel_logs", "CREATE MATERIALIZED VIEW second TO last AS SELECT Body FROM first"):
         server.query(sql)
     request = logs(service, time.time_ns()).SerializeToString()

@@ -155,16 +155,17 @@ async fn run(
             "The Transfer-Encoding is not chunked and there is no Content-Length header for POST request",
         ));
     }
-    let mut raw = BodyInput::new(body, header(headers, "content-encoding").as_deref(), service.budget.empty())?;
+    let share = if boundary.is_some() { &service.forms } else { &service.budget };
+    let mut raw = BodyInput::new(body, header(headers, "content-encoding").as_deref(), share.empty())?;
     let mut files = Vec::new();
     // Kept until the query has run.
-    let mut held = service.budget.reserve(0)?;
+    let mut held = share.empty();
     if let Some(boundary) = &boundary {
         if !raw.gather(MULTIPART_BYTES, &mut held).await? {
             return Err(Error::new(Code::QueryIsTooLarge, "A multipart body may have 1 GiB at most"));
         }
         let fields = multipart::parse(raw.buffered(), boundary)?;
-        raw = BodyInput::read(Vec::new(), service.budget.empty());
+        raw = BodyInput::read(Vec::new(), share.empty());
         files = external::files(fields, &mut p, &mut held)?;
     }
     let database = header(headers, "x-clickhouse-database").map_or_else(|| p.database.clone(), Cow::into_owned);

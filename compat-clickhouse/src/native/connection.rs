@@ -338,7 +338,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
     async fn query(&mut self, session: &Arc<Session>) -> Result<After> {
         // Its settings and parameters may be long, and many.
         let mut asked = self.service.budget.empty();
-        let q = ClientQuery::read(&mut Held::new(&mut self.input, &mut asked), self.revision).await?;
+        let q = ClientQuery::read(&mut Held::of_request(&mut self.input, &mut asked), self.revision).await?;
         let sent = self.sent_with_query(q.compressed).await?;
         if q.stage != COMPLETE {
             let text =

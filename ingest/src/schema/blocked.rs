@@ -5,7 +5,7 @@
 
 use super::{DATABASE, TABLES, TableDef};
 use olly_types::port::CatalogView;
-use olly_types::schema::TableRef;
+use olly_types::schema::{Engine, TableRef};
 use std::collections::HashSet;
 
 /// The names of those that are detached or do not fit, or whose views lead to a table that is missing.
@@ -24,13 +24,13 @@ fn is_made_again(catalog: &dyn CatalogView, table: &TableRef) -> bool {
     is_default && catalog.table(DATABASE, &table.name).is_none() && !catalog.is_detached(DATABASE, &table.name)
 }
 
-/// Whether the views of a table, or what their rows come to, name a target that is not there.
+/// Whether the views of a table, or what their rows come to, name a target that is not there, or is a plain view.
 fn has_dead_end(catalog: &dyn CatalogView, table: &TableRef) -> bool {
     let (mut open, mut seen) = (catalog.views_of(&table.database, &table.name), HashSet::new());
     while let Some(next) = open.pop() {
         let Some(target) = next.target().filter(|_| seen.insert(next.id)) else { continue };
         let found = catalog.table(&target.database, &target.name);
-        if found.is_none() && !is_made_again(catalog, target) {
+        if found.as_ref().map_or_else(|| !is_made_again(catalog, target), |table| table.engine == Engine::View) {
             return true;
         }
         open.extend(found);

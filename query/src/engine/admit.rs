@@ -149,7 +149,7 @@ fn context(
         Purpose::BringsRows => Arc::clone(&shared.whole_budget),
         // Any query may begin with that table, so it gets only a quarter of the headroom.
         Purpose::Oversees => shared.whole_budget.leaving(limits::write_headroom(shared.budget.limit()) / 4 * 3),
-        Purpose::Other => Arc::clone(&shared.budget),
+        Purpose::Describes | Purpose::Other => Arc::clone(&shared.budget),
     };
     let initial = record.client.initial.as_ref();
     Ok(EvalContext {

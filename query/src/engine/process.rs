@@ -2,7 +2,7 @@
 
 use crate::expr::{CancelToken, LOOK};
 use crate::sql::Effect;
-use crate::sql::ast::{InsertSource, Show, StatementKind, TableName};
+use crate::sql::ast::{InsertSource, Show, StatementKind, TableExprKind, TableName};
 use crate::sql::rewrite::first_table;
 use olly_types::budget::Budget;
 use olly_types::{Code, Error, Result, TenantId, limits};
@@ -175,6 +175,8 @@ const SPARE_PLACES: usize = 10;
 pub enum Purpose {
     /// An INSERT of rows that its client sends, and may have no room to keep.
     BringsRows,
+    /// DESCRIBE of a table by its name, as clients ask before they insert.
+    Describes,
     /// It shows or ends running queries.
     Oversees,
     Other,
@@ -186,6 +188,7 @@ impl Purpose {
             |t: &TableName| t.name.value == "processes" && t.database.as_ref().is_some_and(|db| db.value == "system");
         match statement {
             StatementKind::Insert(insert) if !matches!(insert.source, InsertSource::Query(_)) => Purpose::BringsRows,
+            StatementKind::Describe(what) if matches!(what.target.kind, TableExprKind::Table(_)) => Purpose::Describes,
             StatementKind::Query(query) if first_table(query).is_some_and(is_list) => Purpose::Oversees,
             StatementKind::Show(show) if matches!(**show, Show::Processlist) => Purpose::Oversees,
             StatementKind::Kill(_) => Purpose::Oversees,

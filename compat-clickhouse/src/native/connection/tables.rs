@@ -40,7 +40,7 @@ fn as_table(blocks: Vec<Block>) -> Result<Option<Block>> {
 impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
     /// Data and Scalar packets up to an empty block.
     pub(super) async fn sent_with_query(&mut self, compressed: bool) -> Result<Sent> {
-        let mut held = self.service.budget.empty();
+        let mut held = self.service.forms.empty();
         let mut tables: Vec<(String, Vec<Block>)> = Vec::new();
         let mut scalars = Vec::new();
         let mut bytes = 0u64;
@@ -53,7 +53,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 ));
             }
             let name = packet::read_block_name(&mut self.input).await?;
-            let mut input = Held::new(&mut self.input, &mut held);
+            let mut input = Held::of_request(&mut self.input, &mut held);
             let block = packet::read_block(&mut input, self.revision, compressed).await?;
             if id == client::DATA && block.columns.is_empty() && block.rows == 0 {
                 if !name.is_empty() {
