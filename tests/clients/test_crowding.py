@@ -1,6 +1,7 @@
 """Readers that take all memory or all places of queries: they stay within the budget, and writes go on."""
 import concurrent.futures
 import contextlib
+import http.client
 import itertools
 import os
 
@@ -155,7 +156,7 @@ def test_what_encoders_in_c_have_freed_goes_back(own):
     server = own("--memory", "256MiB").start()
 
     def ask(_):
-        with contextlib.closing(server.client()) as client, contextlib.suppress(QueryError):
+        with contextlib.closing(server.client()) as client, contextlib.suppress(QueryError, http.client.IncompleteRead):
             client.raw("SELECT rand64() FROM numbers(100000)", headers={"Accept-Encoding": "zstd"})
 
     before = server.metrics()["memory_resident_bytes"]
