@@ -13,7 +13,7 @@ unsafe extern "C" {
     safe fn malloc_trim(pad: usize) -> std::ffi::c_int;
 }
 
-/// To be called before there are threads. glibc would give them arenas of their own, whose ends [`purge`] cannot give back: some
+/// To be called before there are threads. glibc would give them arenas of their own, whose ends [`trim`] cannot give back: some
 /// hundred answers in zstd left 140 MiB there for good. One is enough, for its users allocate seldom.
 pub fn prepare() {
     #[cfg(target_env = "gnu")]
@@ -23,11 +23,16 @@ pub fn prepare() {
     }
 }
 
+/// Gives the C library's freed pages back. By itself it keeps all below the last that is in use.
+pub fn trim() {
+    #[cfg(target_env = "gnu")]
+    malloc_trim(0);
+}
+
 /// Gives the freed pages of all arenas back to the operating system now, rather than within the second that the allocator
 /// takes by itself. Takes some milliseconds for a hundred MiB, and nothing where there are none. False: it did not.
 pub fn purge() -> bool {
-    #[cfg(target_env = "gnu")]
-    malloc_trim(0);
+    trim();
     // 4096 stands for all arenas (MALLCTL_ARENAS_ALL, jemalloc(3)).
     let name = c"arena.4096.purge";
     // SAFETY: the name ends with a zero byte; a command without a value neither reads nor writes through the null pointers.

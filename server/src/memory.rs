@@ -18,6 +18,9 @@ use tokio_util::sync::CancellationToken;
 /// How often the resident set is looked at, whoever reserves.
 const LOOK: Duration = Duration::from_millis(50);
 
+/// How often the C library's freed pages go back, as the allocator's do by themselves.
+const TRIM: Duration = Duration::from_secs(1);
+
 /// One part in so many of the budget, beside the headroom of writes, is not recorded away while the machine has it: small requests are
 /// served beside one that takes more than it reserved. Beyond the budget it is what all queries together may have.
 const LEFT_SHARE: u64 = 16;
@@ -160,6 +163,8 @@ impl Watch {
 
     /// Keeps the record until `stop`, also while nobody reserves.
     pub async fn keep(self: Arc<Watch>, stop: CancellationToken) {
+        let mut trims = tokio::time::interval(TRIM);
+        trims.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
         loop {
             self.look();
             if Resident::read().now > self.budget.limit() {
@@ -167,6 +172,7 @@ impl Watch {
             }
             tokio::select! {
                 () = stop.cancelled() => return,
+                _ = trims.tick() => allocator::trim(),
                 () = tokio::time::sleep(LOOK) => {}
             }
         }

@@ -162,10 +162,4 @@ def test_what_encoders_in_c_have_freed_goes_back(own):
     before = server.metrics()["memory_resident_bytes"]
     with concurrent.futures.ThreadPoolExecutor(60) as pool:
         list(pool.map(ask, range(180)))
-
-    def is_back():
-        # Freed pages go back before a query is refused.
-        assert code_of(server, "SELECT randomString(1000000) FROM numbers(230) FORMAT Null SETTINGS max_memory_usage = '256M'") in (0, 241)
-        return server.metrics()["memory_resident_bytes"] < before + (50 << 20)
-
-    until(is_back, what="the memory of the encoders")
+    until(lambda: server.metrics()["memory_resident_bytes"] < before + (50 << 20), what="the memory of the encoders")
