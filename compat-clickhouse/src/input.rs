@@ -3,6 +3,7 @@
 //! Invariant: a decoder asks for bytes and never allocates by a length it has only read: buffers grow with what arrives.
 
 use async_trait::async_trait;
+use olly_query::engine::files::MoreBytes;
 use olly_query::expr::CancelToken;
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result};
@@ -267,6 +268,43 @@ impl Input for Dripping<'_> {
         let grew = to > self.to;
         self.to = to;
         Ok(grew)
+    }
+}
+
+/// Bytes that nobody has to wait for, such as those of a file, buffered.
+pub struct Pieces {
+    next: MoreBytes,
+    buffer: Vec<u8>,
+    from: usize,
+}
+
+impl Pieces {
+    pub fn new(next: MoreBytes) -> Self {
+        Pieces { next, buffer: Vec::new(), from: 0 }
+    }
+
+    /// What is buffered once that is `n` bytes, or all that there are.
+    pub fn ahead(&mut self, n: usize) -> Result<&[u8]> {
+        while self.buffered().len() < n && self.fetch()? {}
+        Ok(self.buffered())
+    }
+
+    fn fetch(&mut self) -> Result<bool> {
+        self.buffer.drain(..std::mem::take(&mut self.from));
+        (self.next)(&mut self.buffer)
+    }
+}
+
+#[async_trait]
+impl Input for Pieces {
+    fn buffered(&self) -> &[u8] {
+        self.buffer.get(self.from..).unwrap_or(&[])
+    }
+    fn consume(&mut self, n: usize) {
+        self.from = (self.from + n).min(self.buffer.len());
+    }
+    async fn more(&mut self) -> Result<bool> {
+        self.fetch()
     }
 }
 

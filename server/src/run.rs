@@ -56,10 +56,10 @@ const _: () = assert!(FINISH.as_millis() + CLEAN_UP.as_millis() + 2 * MOMENT.as_
 const LEFT_UNFLUSHED: u64 = LEAST_MEMORY * limits::MEMTABLE_PERCENT / 100;
 
 /// Threads of queries beside the runtime's own. Statements, requests of OTLP and evaluations keep theirs while they wait for others,
-/// so their limits together must leave some.
+/// so their limits together must leave some. An INSERT has a second one that waits for the rows of `input()`.
 const BLOCKING_THREADS: usize = 1024;
 const _: () = assert!(
-    limits::RUNNING_QUERIES + limits::COMPLETING_REQUESTS + limits::WAITING_EVALUATIONS < BLOCKING_THREADS as u64
+    2 * limits::RUNNING_QUERIES + limits::COMPLETING_REQUESTS + limits::WAITING_EVALUATIONS < BLOCKING_THREADS as u64
 );
 
 /// Addresses that are bound, by listener name.

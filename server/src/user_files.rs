@@ -2,12 +2,15 @@
 //!
 //! Invariant: no name leads out of the folder, whatever links are in it.
 
-use olly_query::engine::files::Files;
+use olly_query::engine::files::{Files, MoreBytes};
 use olly_types::{Code, Error, Result, UnixNanos};
 use std::io::{ErrorKind, Read, Write};
 use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 use std::time::UNIX_EPOCH;
+
+/// Bytes that are read of a file at once.
+const PIECE: u64 = 256 << 10;
 
 #[derive(Debug)]
 pub struct UserFiles(PathBuf);
@@ -104,6 +107,22 @@ impl Files for UserFiles {
     fn read(&self, name: &str) -> Result<Vec<u8>> {
         let path = self.resolve(name)?;
         std::fs::read(&path).map_err(|e| failed(&path, &e))
+    }
+
+    fn open(&self, name: &str) -> Result<MoreBytes> {
+        let path = self.resolve(name)?;
+        let file = std::fs::File::open(&path).map_err(|e| failed(&path, &e))?;
+        let mut left = file.metadata().map_err(|e| failed(&path, &e))?.len();
+        Ok(Box::new(move |out| {
+            let wanted = left.min(PIECE);
+            let read = (&file).take(wanted).read_to_end(out).map_err(|e| failed(&path, &e))?;
+            if (read as u64) < wanted {
+                let text = format!("File {} was cut short while it was read", path.display());
+                return Err(Error::new(Code::CannotReadAllData, text));
+            }
+            left -= wanted;
+            Ok(wanted > 0)
+        }))
     }
 
     fn head(&self, name: &str, bytes: u64) -> Result<Vec<u8>> {

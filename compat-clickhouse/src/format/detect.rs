@@ -115,7 +115,7 @@ fn may_be_values(text: &[u8]) -> bool {
 fn has_only_pairs(text: &[u8], o: &InferOptions) -> bool {
     let mut c = Cursor::whole(text);
     for _ in 0..o.rows {
-        let Some(row) = escaped_line(&mut c) else { break };
+        let Some(row) = (c.position() < o.bytes_of_form()).then(|| escaped_line(&mut c)).flatten() else { break };
         let are_pairs = row.is_empty() || split_fields(row, false).all(|pair| pair == b"tskv" || pair.contains(&b'='));
         if !are_pairs || !c.since(0).ends_with(b"\n") {
             return false;

@@ -106,6 +106,9 @@ pub struct InferOptions {
     pub cancel: CancelToken,
 }
 
+/// ClickHouse's `input_format_max_bytes_to_read_for_schema_inference`.
+const BYTES: usize = 32 << 20;
+
 impl Default for InferOptions {
     fn default() -> Self {
         InferOptions {
@@ -137,13 +140,28 @@ impl Default for InferOptions {
             names: Vec::new(),
             message_pack_columns: 0,
             rows: 25_000,
-            bytes: 32 << 20,
+            bytes: BYTES,
             cancel: CancelToken::default(),
         }
     }
 }
 
 impl InferOptions {
+    /// Whether the row behind so many rows and bytes is looked at. The first one is in any case.
+    pub fn looks_on(&self, rows: u64, bytes: usize) -> bool {
+        rows == 0 || rows < self.rows && bytes < self.bytes
+    }
+
+    /// Bytes within which a header is told from rows, and a format from others, however few tell the types.
+    pub fn bytes_of_form(&self) -> usize {
+        self.bytes.max(BYTES)
+    }
+
+    /// Bytes beyond which no row is looked at that could be read.
+    pub fn most_bytes(&self) -> usize {
+        self.bytes_of_form().saturating_add(olly_types::limits::ROW_BYTES as usize)
+    }
+
     /// For formats whose fields are texts, and to which the settings of JSON mean nothing.
     pub fn of_texts(&self) -> InferOptions {
         InferOptions { or_texts: true, bools_as_numbers: false, numbers_as_strings: false, ..self.clone() }

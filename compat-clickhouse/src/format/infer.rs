@@ -110,6 +110,9 @@ fn given(names: Vec<String>, types: &[String]) -> Result<Vec<(String, Type)>> {
 fn has_more_than_texts(c: &mut Cursor<'_>, kind: Kind, width: usize, o: &FormatOptions) -> Result<bool> {
     let mut is_text = vec![false; width];
     for _ in 0..o.infer.rows {
+        if c.position() >= o.infer.bytes_of_form() {
+            break;
+        }
         let Some(row) = fields(c, kind, o)?.filter(|_| is_text.contains(&false)) else { break };
         for ((_, guess), is_text) in row.iter().zip(&mut is_text).filter(|(_, is_text)| !**is_text) {
             match guess.what {
@@ -181,8 +184,7 @@ fn of_fields(
         Kind::Custom => o.custom_variable_columns,
         _ => o.json_variable_columns,
     };
-    while rows < o.infer.rows
-        && c.position() < o.infer.bytes
+    while o.infer.looks_on(rows, c.position())
         && let Some(row) = fields(c, format.kind, o)?
     {
         if row.len() != width && !several {
@@ -202,7 +204,7 @@ fn of_fields(
 /// Objects, one after the other, or in an array.
 fn of_objects(c: &mut Cursor<'_>, o: &FormatOptions, seen: &mut Seen) -> Result<()> {
     let mut rows = 0;
-    while rows < o.infer.rows && (rows == 0 || c.position() < o.infer.bytes) {
+    while o.infer.looks_on(rows, c.position()) {
         c.skip_space();
         match c.peek() {
             None => return Ok(()),
@@ -219,6 +221,25 @@ fn of_objects(c: &mut Cursor<'_>, o: &FormatOptions, seen: &mut Seen) -> Result<
     Ok(())
 }
 
+/// The members of one object.
+fn of_named_objects(c: &mut Cursor<'_>, o: &FormatOptions, seen: &mut Seen) -> Result<()> {
+    c.skip_space();
+    c.expect(b'{')?;
+    for rows in 0.. {
+        c.skip_space();
+        if c.eat(b'}') || !o.infer.looks_on(rows, c.position()) {
+            break;
+        }
+        if rows > 0 {
+            c.expect(b',')?;
+            c.skip_space();
+        }
+        key(c)?;
+        of_object(c, o, seen)?;
+    }
+    Ok(())
+}
+
 fn of_object(c: &mut Cursor<'_>, o: &FormatOptions, seen: &mut Seen) -> Result<()> {
     elements(c, b'{', b'}', |c| {
         let name = key(c)?;
@@ -230,7 +251,7 @@ fn of_object(c: &mut Cursor<'_>, o: &FormatOptions, seen: &mut Seen) -> Result<(
 fn of_documents(c: &mut Cursor<'_>, named: bool, o: &FormatOptions, seen: &mut Seen) -> Result<()> {
     let (open, close) = if named { (b'{', b'}') } else { (b'[', b']') };
     let mut rows = 0;
-    while c.peek().is_some() && rows < o.infer.rows && c.position() < o.infer.bytes {
+    while c.peek().is_some() && o.infer.looks_on(rows, c.position()) {
         let (mut at, mut values) = (0, 0);
         elements(c, open, close, |c| {
             (at, values) = (at + 1, 0);
@@ -256,11 +277,11 @@ fn of_documents(c: &mut Cursor<'_>, named: bool, o: &FormatOptions, seen: &mut S
 /// Rows in parentheses.
 fn of_values(c: &mut Cursor<'_>, o: &FormatOptions, seen: &mut Seen) -> Result<()> {
     let among_rows = InferOptions { kinds_apart: !o.infer.is_lenient, ..o.infer.clone() };
-    loop {
+    for rows in 0.. {
         c.skip_space();
         c.eat(b',');
         c.skip_space();
-        if c.peek().is_none() || c.eat(b';') {
+        if c.peek().is_none() || c.eat(b';') || !o.infer.looks_on(rows, c.position()) {
             break;
         }
         let Some(Guess { what: What::Tuple(row), .. }) = literal(c, o, 0) else {
@@ -350,10 +371,7 @@ fn found(
         Kind::Bson => return infer_typed::columns(c, &o.infer, bson::see_row).map(Some),
         Kind::MessagePack => return infer_typed::columns(c, &o.infer, message_pack::see_row).map(Some),
         Kind::JsonEachRow { .. } => of_objects(c, o, seen)?,
-        Kind::JsonObjectEachRow => elements(c, b'{', b'}', |c| {
-            key(c)?;
-            of_object(c, o, seen)
-        })?,
+        Kind::JsonObjectEachRow => of_named_objects(c, o, seen)?,
         Kind::Json { .. } | Kind::JsonColumns(Columns::Metadata) => match of_meta(c)? {
             Some(columns) => return Ok(Some(columns)),
             None => of_objects(c, o, seen)?,
@@ -361,7 +379,11 @@ fn found(
         Kind::JsonColumns(columns) => of_documents(c, matches!(columns, Columns::Named), o, seen)?,
         Kind::Tskv => {
             let among_rows = InferOptions { numbers_apart: true, ..o.infer.clone() };
-            while let Some(row) = escaped_line(c) {
+            let mut rows = 0;
+            while o.infer.looks_on(rows, c.position())
+                && let Some(row) = escaped_line(c)
+            {
+                rows += 1;
                 for pair in split_fields(row, false).filter(|p| !matches!(*p, b"" | b"tskv")) {
                     let at = pair.iter().position(|b| *b == b'=').unwrap_or(pair.len());
                     let (name, value) = pair.split_at(at);
@@ -372,7 +394,11 @@ fn found(
         }
         Kind::Regexp => {
             let parser = RegexpParser::new(o).map_err(|e| Error { code: Code::IncorrectData, ..e })?;
-            while let Some(row) = parser.texts(c)? {
+            let mut rows = 0;
+            while o.infer.looks_on(rows, c.position())
+                && let Some(row) = parser.texts(c)?
+            {
+                rows += 1;
                 let counted = Counted::default();
                 let row = row.iter().map(|t| counted.add(ruled(o.regexp.rule, t, o))).collect::<Result<_>>()?;
                 seen.row(&[], row, &o.infer)?;

@@ -108,7 +108,7 @@ pub(super) fn columns(
     row: impl Fn(&mut Cursor<'_>, &mut Typed, &InferOptions) -> Result<()>,
 ) -> Result<Vec<(String, Type)>> {
     let (mut seen, mut rows) = (Typed::default(), 0);
-    while rows < o.rows && c.position() < o.bytes && c.peek().is_some() {
+    while o.looks_on(rows, c.position()) && c.peek().is_some() {
         row(c, &mut seen, o)?;
         rows += 1;
     }

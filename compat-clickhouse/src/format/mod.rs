@@ -74,7 +74,7 @@ pub use options::FormatOptions;
 pub use panics::quiet_decoder_panics;
 pub use read::{BlockReader, reader, reader_for};
 pub use size::WrittenSize;
-pub use table::{columns_of, given, table};
+pub use table::{columns_of, given, needs_more, table};
 pub use write::{Row, Rows, Summary, Writer, writer};
 
 use infer::structure;

@@ -458,6 +458,15 @@ impl BlockReader {
         Ok(None)
     }
 
+    /// One of its blocks with those of the columns that were asked for, in their order.
+    pub fn in_order(&self, Given { block: mut read, defaults }: Given) -> Given {
+        let taken = |(name, _): &(String, Type)| {
+            let at = read.columns.iter().position(|(own, ..)| own == name)?;
+            Some(read.columns.swap_remove(at))
+        };
+        Given { block: Block { columns: self.columns.iter().filter_map(taken).collect(), rows: read.rows }, defaults }
+    }
+
     /// Leaves out the columns of a Native block that are not asked for, and checks the others. Who asks for none gets all.
     fn drop_unknown(&self, block: &mut Block) -> Result<()> {
         if !matches!(self.kind, Kind::Native(_)) || self.columns.is_empty() {

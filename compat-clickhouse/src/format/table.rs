@@ -1,11 +1,11 @@
 //! Data as one table: external tables, and the table function `format`.
 
-use super::{FormatOptions, input, reader, structure};
+use super::{FormatOptions, Kind, input, reader, structure};
 use crate::block::{Block, Given};
 use crate::input::Input;
 use olly_query::expr::copies;
 use olly_types::budget::Reservation;
-use olly_types::{Result, Type};
+use olly_types::{Code, Result, Type};
 use std::collections::HashSet;
 
 /// All rows of some data, with the defaults of their types where the data has no values.
@@ -35,16 +35,12 @@ pub async fn given(
 ) -> Result<Option<Given>> {
     let mut blocks = reader(name, columns, options)?;
     let mut all: Vec<Given> = Vec::new();
-    while let Some(Given { block: mut read, defaults }) = blocks.next(source).await? {
-        let taken = |(name, _): &(String, Type)| {
-            let at = read.columns.iter().position(|(own, ..)| own == name)?;
-            Some(read.columns.swap_remove(at))
-        };
-        let block = Block { columns: columns.iter().filter_map(taken).collect(), rows: read.rows };
+    while let Some(given) = blocks.next(source).await? {
+        let given = blocks.in_order(given);
         if !all.is_empty() {
-            source.hold(block.bytes() as usize)?;
+            source.hold(given.block.bytes() as usize)?;
         }
-        all.push(Given { block, defaults });
+        all.push(given);
     }
     if all.len() > 1 {
         // Blocks of Native and JSONColumns each name their own columns.
@@ -73,4 +69,18 @@ pub fn columns_of(
         Some(columns) => Ok(columns),
         None => structure(input(name)?, data, options),
     }
+}
+
+/// Whether the first [`most_bytes`](super::guess::InferOptions::most_bytes) of some data are too few to tell its columns, and its
+/// format where that has no `name`.
+pub fn needs_more(name: Option<&str>, head: &[u8], options: &FormatOptions, memory: &mut Reservation) -> Result<bool> {
+    let Some(name) = name else {
+        return Ok([&b"PAR1"[..], b"ORC", b"ARROW1"].iter().any(|mark| head.starts_with(mark)));
+    };
+    Ok(match input(name)?.kind {
+        Kind::Parquet | Kind::Arrow => true,
+        // Its first block tells, which may have any size.
+        Kind::Native => columns_of(name, head, options, memory).is_err_and(|e| e.code == Code::AttemptToReadAfterEof),
+        _ => false,
+    })
 }

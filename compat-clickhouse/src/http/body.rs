@@ -5,9 +5,10 @@
 use super::encode::Encoding;
 use super::feed::{BrotliStream, Feed, Lz4Frames, ZlibStreams};
 use super::guard::Guarded;
-use crate::input::{Input, asked_for};
+use crate::input::{Input, Pieces, asked_for};
 use async_trait::async_trait;
 use http_body_util::BodyExt;
+use olly_query::engine::files::MoreBytes;
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result};
 use std::io::{ErrorKind, Read};
@@ -115,28 +116,52 @@ fn decoder_within(encoding: Encoding, feed: Feed, zstd_log: u32, xz: u64) -> std
     })
 }
 
-/// All of an encoding's data at once.
-pub(crate) fn unpacked(encoding: Encoding, packed: &[u8], held: &mut Reservation) -> Result<Vec<u8>> {
+/// The data of a file in an encoding. `filled` is for the decoder's window.
+pub(crate) fn unpacking(encoding: Encoding, mut packed: Pieces, mut filled: Reservation) -> Result<MoreBytes> {
     let bad = |e: std::io::Error| Error::new(Code::CannotDecompress, format!("Cannot decompress: {e}"));
-    if packed.is_empty() {
-        return Ok(Vec::new());
-    }
     let feed = Feed::new(encoding);
-    feed.push(bytes::Bytes::copy_from_slice(packed));
-    feed.end();
-    let mut decoder = decoder_within(encoding, feed, FILE_WINDOW_LOG, 1 << FILE_WINDOW_LOG).map_err(bad)?;
-    let mut filled = held.sibling();
-    let (mut out, mut chunk) = (Vec::new(), vec![0; CHUNK]);
-    loop {
-        let n = decoder.read(&mut chunk).map_err(bad)?;
-        let Some(read) = chunk.get(..n).filter(|read| !read.is_empty()) else { return Ok(out) };
-        // The vector doubles.
-        held.grow(2 * n as u64)?;
-        out.extend_from_slice(read);
-        if matches!(encoding, Encoding::Zstd | Encoding::Xz) {
-            filled.resize(out.len().min(1 << FILE_WINDOW_LOG) as u64)?;
+    let mut decoder = decoder_within(encoding, feed.clone(), FILE_WINDOW_LOG, 1 << FILE_WINDOW_LOG).map_err(bad)?;
+    let head = packed.ahead(CHUNK)?;
+    let (is_empty, widest) = (head.is_empty(), declared_window(encoding, head));
+    let (mut chunk, mut unpacked) = (vec![0; CHUNK], 0usize);
+    Ok(Box::new(move |out| {
+        while !is_empty {
+            match decoder.read(&mut chunk) {
+                Ok(n) => {
+                    unpacked = unpacked.saturating_add(n);
+                    filled.resize(unpacked.min(widest).max(window(encoding, unpacked)) as u64)?;
+                    out.extend_from_slice(chunk.get(..n).unwrap_or_default());
+                    return Ok(n > 0);
+                }
+                Err(e) if e.kind() == ErrorKind::WouldBlock => {
+                    let piece = bytes::Bytes::copy_from_slice(packed.ahead(1)?);
+                    packed.consume(piece.len());
+                    if piece.is_empty() { feed.end() } else { feed.push(piece) }
+                }
+                Err(e) => return Err(bad(e)),
+            }
         }
-    }
+        Ok(false)
+    }))
+}
+
+/// Bytes of the window that the first frame of a file asks for; the most that may be where that cannot be told. Sources: RFC 8878,
+/// 3.1.1.1.2; The .xz File Format 1.2.1, 3.1 and 5.3.1.
+fn declared_window(encoding: Encoding, head: &[u8]) -> usize {
+    let told = match (encoding, head) {
+        // Of several segments: an exponent, and eighths.
+        (Encoding::Zstd, [0x28, 0xb5, 0x2f, 0xfd, flags, size, ..]) if flags & 0x20 == 0 => {
+            Some((8 + u64::from(size & 7)) << (7 + (size >> 3)))
+        }
+        // The filter LZMA2 in the header of the first block, which follows the stream's.
+        (Encoding::Xz, _) => head.array_windows().take(40).skip(14).find_map(|filter| match filter {
+            [0x21, 1, size @ ..40] => Some((2 | u64::from(size & 1)) << (size / 2 + 11)),
+            _ => None,
+        }),
+        (Encoding::Zstd, _) => None,
+        _ => Some(0),
+    };
+    told.unwrap_or(u64::MAX).min(1 << FILE_WINDOW_LOG) as usize
 }
 
 /// The next bytes of a body as it is on the wire; None at its end.

@@ -22,7 +22,7 @@ mod wire;
 
 use crate::connections::say;
 use crate::service::Service;
-pub(crate) use body::unpacked;
+pub(crate) use body::unpacking;
 pub(crate) use encode::{Encoder, Encoding};
 pub use guard::{Fate, Guarded, Patience};
 use http_body_util::{BodyExt, combinators::BoxBody};

@@ -1,18 +1,63 @@
-//! Rows of files: taking compressions off, and encoding.
+//! Rows of files: decoding and encoding, with their compressions.
 
 use super::hadoop_snappy;
-use crate::format::{self, Summary, WrittenSize};
-use crate::http::{Encoder, Encoding, unpacked};
-use olly_query::engine::{Block, FileFormat, RowsEncoder, SystemContext};
+use crate::format::{self, BlockReader, Summary, WrittenSize};
+use crate::http::{Encoder, Encoding, unpacking};
+use crate::input::{Held, Pieces};
+use olly_query::engine::files::{MoreBytes, PackedFile};
+use olly_query::engine::{Block, FileFormat, NextBlock, RowsEncoder, SystemContext};
 use olly_types::Result;
 use olly_types::budget::Reservation;
 
-pub fn unpack(compression: &str, data: &[u8], memory: &mut Reservation) -> Result<Vec<u8>> {
-    match Encoding::of(compression)? {
-        Some(Encoding::Snappy) if !hadoop_snappy::is_framed(data) => hadoop_snappy::unpacked(data, memory),
-        Some(encoding) => unpacked(encoding, data, memory),
-        None => Ok(data.to_vec()),
+/// A file's bytes without their compression, until the query must end. What unpacks them is held of the same budget as `memory`.
+fn unpacked(file: PackedFile, cx: &SystemContext<'_>, memory: &Reservation) -> Result<MoreBytes> {
+    let until_end = |mut more: MoreBytes| -> MoreBytes {
+        let cancel = cx.cancel.clone();
+        Box::new(move |out| cancel.check().and_then(|()| more(out)))
+    };
+    let bytes = until_end(file.bytes);
+    let Some(encoding) = file.compression.as_deref().map_or(Ok(None), Encoding::of)? else { return Ok(bytes) };
+    let mut packed = Pieces::new(bytes);
+    Ok(until_end(match encoding {
+        Encoding::Snappy if !hadoop_snappy::is_framed(packed.ahead(hadoop_snappy::MARK.len())?) => {
+            hadoop_snappy::unpacking(packed, memory.sibling())
+        }
+        _ => unpacking(encoding, packed, memory.sibling())?,
+    }))
+}
+
+/// As [`olly_query::engine::SystemTables::head`].
+pub fn head(file: PackedFile, name: Option<&str>, cx: &SystemContext<'_>, memory: &mut Reservation) -> Result<Vec<u8>> {
+    let (mut more, mut head) = (unpacked(file, cx, memory)?, Vec::new());
+    let mut options = super::format_options(cx)?;
+    options.infer.cancel = cx.cancel.clone();
+    let mut wanted = options.infer.most_bytes();
+    while more(&mut head)? {
+        memory.resize(head.len() as u64)?;
+        if head.len() >= wanted {
+            if !format::needs_more(name, &head, &options, &mut memory.sibling())? {
+                break;
+            }
+            wanted = wanted.saturating_mul(2);
+        }
     }
+    Ok(head)
+}
+
+/// The blocks that a reader makes of a file.
+pub fn decoder(
+    mut reader: BlockReader,
+    file: PackedFile,
+    cx: &SystemContext<'_>,
+    mut memory: Reservation,
+) -> Result<NextBlock> {
+    let (mut bytes, cancel) = (Pieces::new(unpacked(file, cx, &memory)?), cx.cancel.clone());
+    Ok(Box::new(move || {
+        // Nothing is waited for: the disk is read by this thread.
+        let given = futures::executor::block_on(reader.next(&mut Held::new(&mut bytes, &mut memory).until(&cancel)))?;
+        memory.resize(0)?;
+        Ok(given.map(|given| reader.in_order(given)))
+    }))
 }
 
 /// Level of the compressions that have some, as ClickHouse's `output_format_compression_level`.

@@ -3,15 +3,20 @@
 //!
 //! Invariant: a piece is unpacked only into memory that was granted.
 
+use crate::input::{Input, Pieces};
+use olly_query::engine::files::MoreBytes;
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result};
 
 /// Bytes put into one block by us: readers have a buffer of a fixed size, Hadoop's of 256 KiB.
 const BLOCK: usize = 64 << 10;
 
-/// Whether a file is in Snappy's framing format instead, as earlier builds wrote them. No block has the size that this would say.
+/// How Snappy's framing format begins. No block has the size that this would say.
+pub const MARK: &[u8] = b"\xff\x06\x00\x00sNaPpY";
+
+/// Whether a file is in that format instead, as earlier builds wrote them.
 pub fn is_framed(head: &[u8]) -> bool {
-    head.starts_with(b"\xff\x06\x00\x00sNaPpY")
+    head.starts_with(MARK)
 }
 
 /// Appends `data` as blocks.
@@ -32,30 +37,42 @@ fn bad(why: impl std::fmt::Display) -> Error {
 }
 
 /// Takes a size off the front.
-fn size(packed: &mut &[u8]) -> Result<usize> {
-    let (size, rest) = (*packed).split_first_chunk::<4>().ok_or_else(|| bad("a block ends early"))?;
-    *packed = rest;
-    Ok(u32::from_be_bytes(*size) as usize)
+fn size(packed: &mut Pieces) -> Result<usize> {
+    let size = *packed.ahead(4)?.first_chunk::<4>().ok_or_else(|| bad("a block ends early"))?;
+    packed.consume(4);
+    Ok(u32::from_be_bytes(size) as usize)
 }
 
-/// All of a file's data at once.
-pub fn unpacked(mut packed: &[u8], held: &mut Reservation) -> Result<Vec<u8>> {
-    let mut out = Vec::new();
-    while !packed.is_empty() {
-        let mut left = size(&mut packed)?;
-        while left > 0 {
-            let length = size(&mut packed)?;
-            let piece = packed.split_off(..length).ok_or_else(|| bad("a block ends early"))?;
-            let plain = snap::raw::decompress_len(piece).map_err(bad)?;
-            left = left.checked_sub(plain).ok_or_else(|| bad("a piece is longer than its block"))?;
-            // The vector doubles.
-            held.grow(2 * plain as u64)?;
-            let from = out.len();
-            out.resize(from + plain, 0);
-            snap::raw::Decoder::new().decompress(piece, out.get_mut(from..).unwrap_or_default()).map_err(bad)?;
+/// A file's data. `held` is for the piece at hand.
+pub fn unpacking(mut packed: Pieces, mut held: Reservation) -> MoreBytes {
+    // Of the block at hand.
+    let mut left = 0;
+    Box::new(move |out| {
+        while left == 0 {
+            if packed.ahead(1)?.is_empty() {
+                return Ok(false);
+            }
+            left = size(&mut packed)?;
         }
-    }
-    Ok(out)
+        let length = size(&mut packed)?;
+        // Not by what the size says, which may be that of no Snappy.
+        while let Some(there) = Some(packed.buffered().len()).filter(|there| *there < length) {
+            held.resize(2 * there as u64)?;
+            if packed.ahead(there + 1)?.len() == there {
+                return Err(bad("a block ends early"));
+            }
+        }
+        let piece = packed.buffered().get(..length).unwrap_or_default();
+        let plain = snap::raw::decompress_len(piece).map_err(bad)?;
+        left = left.checked_sub(plain).ok_or_else(|| bad("a piece is longer than its block"))?;
+        // Vectors double.
+        held.resize(2 * (length + plain) as u64)?;
+        let from = out.len();
+        out.resize(from + plain, 0);
+        snap::raw::Decoder::new().decompress(piece, out.get_mut(from..).unwrap_or_default()).map_err(bad)?;
+        packed.consume(length);
+        Ok(true)
+    })
 }
 
 #[cfg(test)]
@@ -64,7 +81,11 @@ mod tests {
     use olly_types::budget::Budget;
 
     fn read(packed: &[u8]) -> Result<Vec<u8>> {
-        unpacked(packed, &mut Budget::root(1 << 20).empty())
+        let mut bytes = Vec::from(packed).into_iter();
+        let packed = Pieces::new(Box::new(move |out| Ok(bytes.next().inspect(|byte| out.push(*byte)).is_some())));
+        let (mut more, mut out) = (unpacking(packed, Budget::root(1 << 20).empty()), Vec::new());
+        while more(&mut out)? {}
+        Ok(out)
     }
 
     #[test]

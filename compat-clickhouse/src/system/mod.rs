@@ -23,7 +23,8 @@ pub use node::{Figure, Figures, ServerSetting};
 use crate::block::Block;
 use crate::format::{self, FormatOptions};
 use crate::input::{Held, Slice};
-use olly_query::engine::{Data, Detected, FileFormat, Given, RowsEncoder, SystemContext, SystemTables};
+use olly_query::engine::files::PackedFile;
+use olly_query::engine::{Data, Detected, FileFormat, Given, NextBlock, RowsEncoder, SystemContext, SystemTables};
 use olly_types::budget::Reservation;
 use olly_types::part_log::PartLog;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -147,8 +148,27 @@ impl SystemTables for Tables {
         found
     }
 
-    fn unpack(&self, compression: &str, data: &[u8], memory: &mut Reservation) -> Result<Vec<u8>> {
-        files::unpack(compression, data, memory)
+    fn head(
+        &self,
+        file: PackedFile,
+        name: Option<&str>,
+        cx: &SystemContext<'_>,
+        memory: &mut Reservation,
+    ) -> Result<Vec<u8>> {
+        files::head(file, name, cx, memory)
+    }
+
+    fn decoder(
+        &self,
+        name: &str,
+        (file, columns): (PackedFile, &[(String, Type)]),
+        tells_omitted: bool,
+        cx: &SystemContext<'_>,
+        memory: Reservation,
+    ) -> Result<NextBlock> {
+        let mut options = format_options(cx)?;
+        options.defaults_for_omitted_fields &= tells_omitted;
+        files::decoder(format::reader(name, columns, &options)?, file, cx, memory)
     }
 
     fn check_format(&self, name: &str) -> Result<()> {

@@ -1,16 +1,14 @@
 //! `file('name')`: rows of files of the server.
 
 use super::{Binder, Source};
-use crate::engine::files::{Files, is_in_archive, is_pattern, matching, told_by};
-use crate::engine::{Block, Given, SystemContext, Used};
-use crate::expr::{Expr, eval, repeat};
-use crate::func::Column;
+use crate::engine::files::{Files, PackedFile, is_in_archive, is_pattern, matching, told_by};
+use crate::engine::{Block, SystemContext, Used};
+use crate::exec::batches::DataRows;
+use crate::exec::file_rows::{FileRows, Found, partition_keys};
+use crate::expr::Expr;
 use crate::plan::Plan;
 use crate::sql::ast;
-use arrow::array::{ArrayRef, Int64Array};
-use olly_types::error::tried;
-use olly_types::value::array_of;
-use olly_types::{Code, Error, Result, Type, UnixNanos, Value};
+use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -38,6 +36,11 @@ impl NamedFile {
             Some(method) => Some(method.clone()).filter(|method| method != "none"),
             None => told_by(name).1.map(str::to_string),
         }
+    }
+
+    /// One of the files that it means.
+    pub fn open(&self, name: &str) -> Result<PackedFile> {
+        Ok(PackedFile { bytes: self.files.open(name)?, compression: self.compression_of(name) })
     }
 }
 
@@ -117,112 +120,95 @@ impl Binder<'_> {
         let file = self.named_file(f)?;
         let settings = Rc::clone(&self.settings.borrow());
         let context = SystemContext { is_stored: f.form.is_stored(), ..self.env.system_context(&settings) };
-        let names = if is_pattern(&file.name) {
-            matching(&*file.files, &file.name, &self.env.cancel)?
-        } else {
-            vec![file.name.clone()]
-        };
-        let mut held = self.env.memory.reserve(0)?;
-        let by_folders = settings.bool_or("use_hive_partitioning", true)?;
-        let fills = self.fills(&file.defaults)?;
+        let mut found = self.found(&file)?;
+        let (format, mut columns) = self.format_and_columns(&file, &mut found, &context)?;
         // The first file says which columns are folders.
-        let (mut columns, mut keys, mut blocks) = (file.structure.clone(), None, Vec::new());
-        let (mut kept, mut format) = (0, file.format.clone());
-        for name in &names {
-            self.env.cancel.check()?;
-            let path = file.files.path(name);
-            let Some((size, changed)) = file.files.look(name)? else {
-                if settings.bool_or("engine_file_empty_if_not_exists", false)? && columns.is_some() {
-                    continue;
-                }
-                let code = if columns.is_some() { Code::FileDoesNotExist } else { Code::CannotStat };
-                return Err(Error::new(code, format!("File {path} doesn't exist")));
-            };
-            held.grow(size)?;
-            let mut data = file.files.read(name)?;
-            if let Some(compression) = file.compression_of(name) {
-                data = self.env.shared.system.unpack(&compression, &data, &mut held)?;
+        let mut keys = Vec::new();
+        if let Some(first) = found.first() {
+            self.env.counters.used.note(Used::Format, &format);
+            let by_folders = settings.bool_or("use_hive_partitioning", true)?;
+            let folders = if by_folders { partition_keys(&first.name) } else { BTreeMap::new() };
+            columns = self.with_keys(columns, &folders, &context)?;
+            keys.extend(folders.keys().map(|key| key.to_string()));
+            if columns.iter().all(|(column, _)| keys.contains(column)) {
+                let text = format!("All columns of {} are folders of its path", file.files.path(&first.name));
+                return Err(Error::new(Code::IncorrectData, text));
             }
-            // An empty file tells no format and no structure; a later one may.
-            if data.is_empty() && (columns.is_none() || format.is_none()) && names.last() != Some(name) {
-                continue;
-            }
-            let system = &self.env.shared.system;
-            if format.is_none() {
-                let found = system.detect(&data, &context)?;
-                (format, columns) = (Some(found.format.to_string()), columns.or(found.columns));
-            }
-            let format = format.as_deref().unwrap_or_default();
-            self.env.counters.used.note(Used::Format, format);
-            let folders = if by_folders { partition_keys(name) } else { BTreeMap::new() };
-            if keys.is_none() {
-                let known = columns.take().map_or_else(|| system.describe(format, &data, &context), Ok)?;
-                columns = Some(self.with_keys(known, &folders, &context)?);
-            }
-            let keys = keys.get_or_insert_with(|| folders.keys().map(|key| key.to_string()).collect::<Vec<_>>());
-            let wanted = columns.as_deref().unwrap_or_default();
-            let stored: Vec<_> = wanted.iter().filter(|(column, _)| !keys.contains(column)).cloned().collect();
-            if stored.is_empty() {
-                return Err(Error::new(Code::IncorrectData, format!("All columns of {path} are folders of its path")));
-            }
-            let Given { mut block, defaults } = match fills {
-                true => system.given(format, (&data, &stored), &context, &mut held)?,
-                false => Given::from(system.read(format, (&data, &stored), &context, &mut held)?),
-            };
-            for (place, (key, ty)) in wanted.iter().enumerate().filter(|(_, (column, _))| keys.contains(column)) {
-                let text =
-                    || format!("The path {path} has no folder {key}=…, as the first one (use_hive_partitioning)");
-                let value = folders.get(key.as_str()).ok_or_else(|| Error::new(Code::IncorrectData, text()))?;
-                let values = repeat(&self.folder_value(key, value, ty.base())?, block.rows)?;
-                block.columns.insert(place.min(block.columns.len()), (key.clone(), ty.base().clone(), values));
-            }
-            if fills {
-                block = crate::insert::with_defaults(self.env, &Given { block, defaults }, wanted, &file.defaults)?;
-            }
-            self.as_wanted(&mut block, wanted)?;
-            add_virtual_columns(&mut block, &path, size, changed)?;
-            kept += block.bytes();
-            held.resize(kept)?;
-            blocks.push(block);
         }
-        let Some(columns) = columns.filter(|_| format.is_some()) else {
-            let text = "The table structure cannot be extracted, because there are no files with provided path";
-            return Err(Error::new(Code::CannotExtractTableStructure, text));
+        // The statement would read its own rows, or find that it has emptied the file.
+        let is_written = found.iter().any(|own| Some((own.size, own.changed)) == self.written_file.get());
+        let (fills, shown) = (self.fills(&file.defaults)?, columns.len());
+        let (env, settings) = (Arc::clone(self.env), settings.as_ref().clone());
+        let rows = Arc::new(FileRows { env, settings, file, found, format, columns, keys, fills });
+        let rows = match rows.whole(if is_written { u64::MAX } else { DataRows::FEW_BYTES })? {
+            Some(block) => DataRows::Whole(block),
+            None => DataRows::Streamed(rows.header(), rows),
         };
-        let block = match Block::joined(blocks)? {
-            Some(block) => block,
-            None => {
-                let empty = columns.iter().map(|(n, ty)| Ok((n.clone(), ty.clone(), array_of(&[], ty)?)));
-                let mut block = Block { columns: empty.collect::<Result<_>>()?, rows: 0 };
-                add_virtual_columns(&mut block, "", 0, UnixNanos(0))?;
-                block
-            }
-        };
-        held.resize(block.bytes())?;
-        let (plan, mut source) = self.rows_source(&block, alias, None);
+        let (plan, mut source) = self.data_source(&rows, alias);
         // What `*` leaves out.
-        source.columns.iter_mut().skip(columns.len()).for_each(|c| c.asterisk = false);
-        self.env.hold(held);
+        source.columns.iter_mut().skip(shown).for_each(|c| c.asterisk = false);
         Ok((plan, source))
     }
 
-    /// The value of a folder `key=text`. CAST would make NULL of what is none of the type, and wrap what is too large.
-    fn folder_value(&self, key: &str, text: &str, ty: &Type) -> Result<ArrayRef> {
-        let context = &self.env.context;
-        let literal = |text: &str| Expr::literal(Value::bytes(text), Type::String);
-        // A text wraps where a number does not.
-        let value = if ty.is_integer() {
-            super::call_named("toInt256", vec![literal(text)], context)
-        } else {
-            Ok(literal(text))
+    pub(super) fn data_source(&self, rows: &DataRows, alias: Option<String>) -> (Plan, Source) {
+        match rows {
+            DataRows::Whole(block) => self.rows_source(block, alias, None),
+            DataRows::Streamed(header, rows) => {
+                let (empty, source) = self.rows_source(&Block::empty(header), alias, None);
+                (Plan::Batches { columns: empty.columns(), rows: Arc::clone(rows) }, source)
+            }
+        }
+    }
+
+    /// The files that a name means.
+    fn found(&self, file: &NamedFile) -> Result<Vec<Found>> {
+        let names = match is_pattern(&file.name) {
+            true => matching(&*file.files, &file.name, &self.env.cancel)?,
+            false => vec![file.name.clone()],
         };
-        let value =
-            value.and_then(|value| super::call_named("accurateCast", vec![value, literal(&ty.to_string())], context));
-        let value = tried(value.and_then(|value| eval(&value, &[], 1, context)?.into_array(1)))?;
-        value.ok_or_else(|| {
-            let text = format!("Cannot convert the folder {key}={text} to type {ty} (use_hive_partitioning)");
-            Error::new(Code::TypeMismatch, text)
-        })
+        let mut found = Vec::with_capacity(names.len());
+        for name in names {
+            self.env.cancel.check()?;
+            let is_known = file.structure.is_some() || !found.is_empty();
+            match file.files.look(&name)? {
+                Some((size, changed)) => found.push(Found { name, size, changed }),
+                None if is_known && self.settings().bool_or("engine_file_empty_if_not_exists", false)? => {}
+                None => {
+                    let code = if is_known { Code::FileDoesNotExist } else { Code::CannotStat };
+                    return Err(Error::new(code, format!("File {} doesn't exist", file.files.path(&name))));
+                }
+            }
+        }
+        Ok(found)
+    }
+
+    /// As the call says them, or else the first file that is not empty, before which none stays `found`.
+    fn format_and_columns(
+        &self,
+        file: &NamedFile,
+        found: &mut Vec<Found>,
+        context: &SystemContext<'_>,
+    ) -> Result<(String, Vec<(String, Type)>)> {
+        if let (Some(format), Some(columns)) = (&file.format, &file.structure) {
+            return Ok((format.clone(), columns.clone()));
+        }
+        let (system, mut held) = (&self.env.shared.system, self.env.memory.empty());
+        for (at, own) in found.iter().enumerate() {
+            let head = system.head(file.open(&own.name)?, file.format.as_deref(), context, &mut held)?;
+            if head.is_empty() && at + 1 < found.len() {
+                continue;
+            }
+            let (format, shown) = match &file.format {
+                Some(format) => (format.clone(), None),
+                None => system.detect(&head, context).map(|told| (told.format.to_string(), told.columns))?,
+            };
+            let known = file.structure.clone().or(shown);
+            let columns = known.map_or_else(|| system.describe(&format, &head, context), Ok)?;
+            found.drain(..at);
+            return Ok((format, columns));
+        }
+        let text = "The table structure cannot be extracted, because there are no files with provided path";
+        Err(Error::new(Code::CannotExtractTableStructure, text))
     }
 
     /// The columns of a file, and behind them one for each other key of its path, of the type that its value seems to have.
@@ -247,48 +233,6 @@ impl Binder<'_> {
         }
         Ok(columns)
     }
-
-    /// Formats with types of their own may have others than those that are asked for.
-    pub(super) fn as_wanted(&self, block: &mut Block, wanted: &[(String, Type)]) -> Result<()> {
-        let context = &self.env.context.for_inserted_values(self.env.context.formats.null_as_default);
-        for ((_, ty, array), (_, wanted)) in block.columns.iter_mut().zip(wanted) {
-            if ty == wanted {
-                continue;
-            }
-            let call = super::cast(Expr::column(0, ty.clone()), wanted, context)?;
-            *array = eval(&call, &[Column::Array(Arc::clone(array))], block.rows, context)?.into_array(block.rows)?;
-            *ty = wanted.clone();
-        }
-        Ok(())
-    }
-}
-
-/// Gives the rows of a file the columns that tell of it, unless it has such of its own.
-fn add_virtual_columns(block: &mut Block, path: &str, size: u64, changed: UnixNanos) -> Result<()> {
-    let seconds = changed.0.div_euclid(1_000_000_000).clamp(0, i64::from(u32::MAX)) as u64;
-    let last = path.rsplit('/').next().unwrap_or(path);
-    for (column, ty, value) in [
-        ("_path", Type::low_cardinality(Type::String), Value::bytes(path)),
-        ("_file", Type::low_cardinality(Type::String), Value::bytes(last)),
-        ("_size", Type::nullable(Type::UInt64), Value::UInt(size)),
-        ("_time", Type::nullable(Type::DateTime(None)), Value::UInt(seconds)),
-    ] {
-        if !block.columns.iter().any(|(n, ..)| n == column) {
-            let array = array_of(&vec![value; block.rows], &ty)?;
-            block.columns.push((column.to_string(), ty, array));
-        }
-    }
-    if !block.columns.iter().any(|(n, ..)| n == "_row_number") {
-        let numbers: ArrayRef = Arc::new(Int64Array::from_iter_values(0..block.rows as i64));
-        block.columns.push(("_row_number".to_string(), Type::nullable(Type::Int64), numbers));
-    }
-    Ok(())
-}
-
-/// The folders `key=value` of a path, as Hive names those of partitions.
-fn partition_keys(path: &str) -> BTreeMap<&str, &str> {
-    let folders = path.rsplit('/').skip(1);
-    folders.filter_map(|folder| folder.split_once('=')).filter(|(key, _)| !key.is_empty()).collect()
 }
 
 fn signature() -> Error {

@@ -152,7 +152,7 @@ pub struct Binder<'a> {
     given_block: Cell<Option<usize>>,
     work: Work,
     /// Values of the parameters of a view that is bound; None: the query's own are meant.
-    given: RefCell<Option<Rc<HashMap<String, String>>>>,
+    given: RefCell<Option<Arc<HashMap<String, String>>>>,
     /// Right sides of IN: equal ones are one, so that an expression that is written twice is the same.
     sets: RefCell<Vec<crate::expr::SharedSet>>,
     /// Values of the scalar subqueries that were asked, by what these mean (see `subquery.rs`).
@@ -211,6 +211,8 @@ pub struct Binder<'a> {
     /// The one shard to read of the table that is being bound, and of that which is bound next.
     shard: RefCell<Option<Rc<shards::OneShard>>>,
     next_shard: RefCell<Option<Rc<shards::OneShard>>>,
+    /// Size and last change of the file that the statement writes. Links to it have the same.
+    pub(crate) written_file: Cell<Option<(u64, olly_types::UnixNanos)>>,
     /// Tables read, for EXPLAIN ESTIMATE and the query log.
     pub scans: RefCell<Vec<Rc<RefCell<Scan>>>>,
 }
@@ -265,6 +267,7 @@ impl<'a> Binder<'a> {
             describes: Cell::new(false),
             defines_view: Cell::new(false),
             is_idle: Cell::new(false),
+            written_file: Cell::new(None),
             scans: RefCell::default(),
         }
     }

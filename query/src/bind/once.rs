@@ -77,7 +77,7 @@ impl Binder<'_> {
         }
         let columns = plan.columns();
         if let Some(rows) = self.made_now(plan, &columns)? {
-            *plan = Plan::Made { columns, rows: Arc::new(rows) };
+            *plan = Plan::Batches { columns, rows: Arc::new(rows) };
         }
         Ok(())
     }

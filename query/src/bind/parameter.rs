@@ -8,12 +8,11 @@ use crate::sql::{ParseOptions, parameters_in, parse_expression, parse_statement}
 use olly_types::text::{DateTimeInput, DateTimeOutput, TextOptions, Zone, check_text_of, text_of};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
-use std::rc::Rc;
 use std::sync::Arc;
 
 /// The texts of parameters by their names.
 pub(super) struct Parameters {
-    pub texts: Rc<HashMap<String, String>>,
+    pub texts: Arc<HashMap<String, String>>,
     /// Of times whose type names none.
     zone: Zone,
 }
@@ -60,7 +59,7 @@ fn reads_back(read: &Value, value: &Value) -> bool {
 impl Binder<'_> {
     /// Those of the query, or those that the view around was given.
     pub(super) fn parameters(&self) -> Parameters {
-        let texts = self.given.borrow().clone().unwrap_or_else(|| Rc::new(self.env.parameters.clone()));
+        let texts = self.given.borrow().clone().unwrap_or_else(|| Arc::clone(&self.env.parameters));
         Parameters { texts, zone: self.env.context.formats.zone }
     }
 

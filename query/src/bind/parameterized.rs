@@ -75,7 +75,7 @@ impl Binder<'_> {
         }
         let options = ParseOptions { identifiers: Some(&values), ..ParseOptions::of_view(view) };
         let query = view_query_with(&view.query, options)?;
-        let around = self.given.replace(Some(Rc::new(values)));
+        let around = self.given.replace(Some(std::sync::Arc::new(values)));
         // The names that its arguments read mean nothing inside of it.
         let names = self.around.take();
         let bound = self.as_of_definer(&schema, || self.indirectly(|| self.query(&query, &Rc::default())));

@@ -171,7 +171,7 @@ impl Binder<'_> {
             let (name, ty, target) = (name.as_str().into(), ty.clone(), Target::Column(id));
             columns.push(SourceColumn { name, ty, target, asterisk: true });
         }
-        let plan = Plan::Made { columns: cols, rows: Arc::clone(&table.rows) };
+        let plan = Plan::Batches { columns: cols, rows: Arc::clone(&table.rows) as Arc<_> };
         (plan, Source::new(alias, None, columns))
     }
 }

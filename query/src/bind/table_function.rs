@@ -98,8 +98,8 @@ impl Binder<'_> {
                 let block = Block { columns: columns.collect::<Result<_>>()?, rows: 0 };
                 Ok(self.rows_source(&block, alias, None))
             }
-            "input" => match self.env.external.iter().find(|(name, _)| name == crate::insert::INPUT) {
-                Some((_, rows)) => Ok(self.rows_source(rows, alias, None)),
+            "input" => match &self.env.input {
+                Some(rows) => Ok(self.data_source(rows, alias)),
                 None => {
                     let text = "Input stream is not initialized, input() must be used only in INSERT SELECT query";
                     Err(Error::new(Code::InvalidUsageOfInput, text))
@@ -242,7 +242,7 @@ impl Binder<'_> {
             (Err(e), Some(structure)) if e.code == Code::CannotParseText => self.computed(&structure, &data, alias),
             (block, _) => {
                 let mut block = block?;
-                self.as_wanted(&mut block, &wanted)?;
+                crate::exec::file_rows::as_wanted(self.env, &mut block, &wanted)?;
                 held.resize(block.bytes())?;
                 self.env.hold(held);
                 Ok(self.rows_source(&block, alias, None))

@@ -2,6 +2,7 @@
 //!
 //! Invariant: no protocol, format or listener is named here.
 
+use super::files::PackedFile;
 use super::{Block, ClientInfo, Disk, ExternalTable, Given, ProcessList, QueryCounters, QueryGuard, Session};
 use crate::expr::CancelToken;
 use crate::expr::copies::of_widest_row;
@@ -345,9 +346,27 @@ pub trait SystemTables: Send + Sync {
     }
     /// 73 for a name that no format of ClickHouse has.
     fn check_format(&self, name: &str) -> Result<()>;
-    /// Data without its compression.
-    fn unpack(&self, compression: &str, _: &[u8], _memory: &mut Reservation) -> Result<Vec<u8>> {
-        Err(Error::unsupported(format!("compression {compression}")))
+    /// The first bytes of a file without its compression: as many as tell its format, where nobody does, and its columns. They are
+    /// held of `memory`.
+    fn head(
+        &self,
+        _: PackedFile,
+        _format: Option<&str>,
+        _: &SystemContext<'_>,
+        _memory: &mut Reservation,
+    ) -> Result<Vec<u8>> {
+        Err(Error::unsupported("reading formats"))
+    }
+    /// A reader of these columns of a file. `tells_omitted`: as [`SystemTables::given`], else as [`SystemTables::read`].
+    fn decoder(
+        &self,
+        format: &str,
+        _: (PackedFile, &[(String, Type)]),
+        _tells_omitted: bool,
+        _: &SystemContext<'_>,
+        _memory: Reservation,
+    ) -> Result<NextBlock> {
+        Err(Error::unsupported(format!("reading format {format}")))
     }
     /// Whether rows can follow those that a file in this format has.
     fn appends(&self, format: &str, _: &SystemContext<'_>) -> Result<bool> {
@@ -362,6 +381,9 @@ pub trait SystemTables: Send + Sync {
         None
     }
 }
+
+/// Gives the next block of at least one row; None at the end.
+pub type NextBlock = Box<dyn FnMut() -> Result<Option<Given>> + Send>;
 
 /// Writes rows in a format.
 pub trait RowsEncoder: Send {

@@ -13,12 +13,24 @@ pub trait Files: Send + Sync + std::fmt::Debug {
     /// Size and last change; None: there is no such file.
     fn look(&self, name: &str) -> Result<Option<(u64, UnixNanos)>>;
     fn read(&self, name: &str) -> Result<Vec<u8>>;
+    /// The bytes that it has now, piece by piece. Error 33 where it is cut short meanwhile.
+    fn open(&self, name: &str) -> Result<MoreBytes>;
     /// Its first bytes, so many at most.
     fn head(&self, name: &str, bytes: u64) -> Result<Vec<u8>>;
     /// Writes behind what the file has, or in place of it.
     fn write(&self, name: &str, data: &[u8], anew: bool) -> Result<()>;
     /// Takes away what stands behind so many bytes.
     fn cut(&self, name: &str, size: u64) -> Result<()>;
+}
+
+/// Appends the next bytes; false at the end.
+pub type MoreBytes = Box<dyn FnMut(&mut Vec<u8>) -> Result<bool> + Send>;
+
+/// An open file.
+pub struct PackedFile {
+    pub bytes: MoreBytes,
+    /// `gzip`, `zstd`, …
+    pub compression: Option<String>,
 }
 
 /// Patterns that braces stand for: `{a,b}` and `{1..3}`.

@@ -29,8 +29,10 @@ pub struct QueryEnv {
     pub settings: Settings,
     pub context: EvalContext,
     /// Values of `{name:Type}`.
-    pub parameters: HashMap<String, String>,
+    pub parameters: Arc<HashMap<String, String>>,
     pub external: Vec<(String, Block)>,
+    /// What `input()` reads.
+    pub(crate) input: Option<super::batches::DataRows>,
     /// Values that another server has computed for this part of its query, by name; one row and column each.
     pub scalars: Vec<(String, Block)>,
     /// See [`crate::engine::ClientInfo::port`].
@@ -83,8 +85,9 @@ impl QueryEnv {
             session,
             settings,
             context,
-            parameters,
+            parameters: Arc::new(parameters),
             external: Vec::new(),
+            input: None,
             scalars: Vec::new(),
             port: 0,
             counters,
@@ -107,8 +110,9 @@ impl QueryEnv {
             database: Arc::clone(&self.database),
             settings: self.settings.clone(),
             context: self.context.clone(),
-            parameters: HashMap::new(),
+            parameters: Arc::default(),
             external: Vec::new(),
+            input: None,
             scalars: Vec::new(),
             port: self.port,
             counters: Arc::clone(&self.counters),
@@ -167,7 +171,8 @@ impl QueryEnv {
         QueryEnv {
             external: self.external.clone(),
             scalars: self.scalars.clone(),
-            parameters: self.parameters.clone(),
+            input: self.input.clone(),
+            parameters: Arc::clone(&self.parameters),
             ..self.beside()
         }
     }
@@ -236,11 +241,9 @@ impl QueryEnv {
         env.settings.set("allow_lossy_numeric_supertype", "0")?;
         Ok(env)
     }
-    /// The same surroundings with one more table that came with the query.
-    pub fn with_external(&self, name: &str, rows: Block) -> QueryEnv {
-        let mut env = self.again();
-        env.external.push((name.to_string(), rows));
-        env
+    /// The same query with the rows of `input()`.
+    pub(crate) fn with_input(&self, rows: super::batches::DataRows) -> QueryEnv {
+        QueryEnv { input: Some(rows), ..self.again() }
     }
     /// Keeps memory for as long as the query goes on.
     pub fn hold(&self, memory: Reservation) {

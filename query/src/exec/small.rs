@@ -31,7 +31,7 @@ pub(super) fn read(env: &QueryEnv, plan: &Plan, limited: bool) -> Option<u64> {
     match plan {
         Plan::One => Some(1),
         Plan::Values { rows, .. } => Some(*rows as u64),
-        Plan::Made { rows, .. } => (!rows.repeats).then(|| rows.count()),
+        Plan::Batches { rows, .. } => rows.count(),
         Plan::System(_) | Plan::Random { .. } => None,
         Plan::Numbers { series, .. } => series.count,
         Plan::Scan(scan) => {

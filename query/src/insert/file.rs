@@ -142,8 +142,13 @@ impl FileSink {
         written
     }
 
+    /// As [`Files::look`].
+    pub fn look(&self) -> Option<(u64, olly_types::UnixNanos)> {
+        self.files.look(&self.name).ok().flatten()
+    }
+
     fn size(&self) -> Option<u64> {
-        self.files.look(&self.name).ok().flatten().map(|(size, _)| size)
+        self.look().map(|(size, _)| size)
     }
 
     pub fn end(mut self) -> Result<()> {

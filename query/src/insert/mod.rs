@@ -28,7 +28,6 @@ mod write;
 
 pub(crate) use arrival::{OFFSET_BITS, arrive_after, arriving};
 pub use complete::Completer;
-pub(crate) use input::INPUT;
 pub use made::partitions_of;
 pub(crate) use nested::{blank, structure as nested_of, structure_named as nested_of_name};
 pub use otlp::completing;

@@ -314,6 +314,7 @@ fn select(env: &Arc<QueryEnv>, writer: &mut Writer, columns: &[(String, Type)], 
     let env = &if writer.deduplicates() { Arc::new(env.on_one_thread()?) } else { Arc::clone(env) };
     let (bound, reads_tables) = with_binder(env, |binder| {
         let mut q = q.clone();
+        binder.written_file.set(writer.file.as_ref().and_then(|file| file.look()));
         super::structure::give(binder, &mut q, writer.table(), columns)?;
         let bound = binder.query(&q, &Rc::default())?;
         Ok((bound, !binder.scans.borrow().is_empty()))

@@ -17,9 +17,9 @@ use crate::agg::Summation;
 use crate::engine::size_limits::{Limited, Overflow};
 use crate::exec::QueryEnv;
 use crate::exec::array_join::ArrayJoin;
+use crate::exec::batches::BatchesTable;
 use crate::exec::before_aggregation::BeforeAggregation;
 use crate::exec::limits::Limit;
-use crate::exec::made::MadeTable;
 use crate::exec::most_partitions::note_groups;
 use crate::exec::numbers::NumbersTable;
 use crate::exec::random_rows::RandomTable;
@@ -169,8 +169,8 @@ impl<'a> Lower<'a> {
                 let table = MemTable::try_new(schema, vec![vec![batch]]).map_err(df)?;
                 nodes::scan(self.temporary(), Arc::new(table))
             }
-            Plan::Made { columns, rows } => {
-                let table = Arc::new(MadeTable::new(columns, rows, self.env));
+            Plan::Batches { columns, rows } => {
+                let table = Arc::new(BatchesTable::new(columns, rows, self.env));
                 nodes::scan(self.temporary(), table)
             }
             Plan::System(table) => {

@@ -4,6 +4,7 @@
 
 mod ahead;
 mod alternative;
+mod batches;
 pub mod codec;
 pub mod cut;
 mod join;
@@ -11,7 +12,6 @@ mod late;
 pub mod lower;
 mod lower_groups;
 mod lower_rows;
-mod made;
 mod nodes;
 pub(crate) mod packed;
 mod parts;
@@ -46,7 +46,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 pub use alternative::{Alternative, no_keys};
-pub use made::Made;
+pub use batches::{Batches, Made, NextBatch};
 
 /// Number of a column within a query.
 pub type ColId = usize;
@@ -318,10 +318,9 @@ pub enum Plan {
         arrays: Vec<ArrayRef>,
         rows: usize,
     },
-    /// Rows that were made while binding.
-    Made {
+    Batches {
         columns: Vec<Col>,
-        rows: Arc<Made>,
+        rows: Arc<dyn Batches>,
     },
     /// Becomes [`Plan::Values`] before the plan is lowered.
     System(Rc<Unmade>),
@@ -447,7 +446,7 @@ impl Plan {
         match self {
             Plan::One => Vec::new(),
             Plan::Numbers { id, .. } => vec![Col { id: *id, ty: Type::UInt64 }],
-            Plan::Values { columns, .. } | Plan::Made { columns, .. } => columns.clone(),
+            Plan::Values { columns, .. } | Plan::Batches { columns, .. } => columns.clone(),
             Plan::Random { rows, .. } => rows.columns.iter().map(|c| c.column.clone()).collect(),
             Plan::System(table) => table.columns.clone(),
             Plan::Scan(scan) => {

@@ -11,7 +11,7 @@ impl Plan {
             | Plan::Numbers { .. }
             | Plan::Random { .. }
             | Plan::Values { .. }
-            | Plan::Made { .. }
+            | Plan::Batches { .. }
             | Plan::System(_)
             | Plan::Scan(_) => Vec::new(),
             Plan::Project { input, .. }
@@ -100,7 +100,7 @@ impl Plan {
             | Plan::Numbers { .. }
             | Plan::Random { .. }
             | Plan::Values { .. }
-            | Plan::Made { .. }
+            | Plan::Batches { .. }
             | Plan::System(_)
             | Plan::Scan(_) => Vec::new(),
             Plan::Filter { input, predicate } => {

@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 fn is_endless(plan: &Plan) -> bool {
     match plan {
-        Plan::Made { rows, .. } => rows.repeats,
+        Plan::Batches { rows, .. } => rows.is_endless(),
         Plan::Numbers { series, .. } => series.count.is_none(),
         other => other.is_random(),
     }
@@ -49,7 +49,7 @@ impl Binder<'_> {
                 Made { end: Some(end), ..Made::new(&self.env.memory)? }
             }
         };
-        bound.plan = Plan::Made { columns, rows: Arc::new(rows) };
+        bound.plan = Plan::Batches { columns, rows: Arc::new(rows) };
         Ok(subquery_source(bound, alias))
     }
 

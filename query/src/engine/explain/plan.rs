@@ -78,7 +78,7 @@ impl Steps<'_> {
                 ("ReadFromSystemNumbers", String::new(), vec![])
             }
             Plan::Random { .. } => ("ReadFromStorage", "GenerateRandom".to_string(), vec![]),
-            Plan::Values { .. } | Plan::Made { .. } | Plan::System(_) => {
+            Plan::Values { .. } | Plan::Batches { .. } | Plan::System(_) => {
                 ("ReadFromPreparedSource", String::new(), vec![])
             }
             Plan::Scan(scan) => return Ok(self.scan(&scan.borrow(), plan)),

@@ -1,0 +1,110 @@
+//! [`Batches`] as a leaf, and blocks of data as such.
+
+use super::QueryEnv;
+use super::source::{Pull, SourceExec};
+use crate::engine::Block;
+use crate::plan::lower::schema_of;
+use crate::plan::udf::from_df;
+use crate::plan::{Batches, Col, NextBatch};
+use arrow::array::{RecordBatch, RecordBatchOptions};
+use arrow::datatypes::SchemaRef;
+use async_trait::async_trait;
+use datafusion::catalog::{Session, TableProvider};
+use datafusion::common::Result as DfResult;
+use datafusion::logical_expr::{Expr as DfExpr, TableType};
+use datafusion::physical_plan::ExecutionPlan;
+use olly_types::{Result, Type};
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+
+#[derive(Debug)]
+pub struct BatchesTable {
+    schema: SchemaRef,
+    rows: Arc<dyn Batches>,
+    /// Rows of a batch at most.
+    most: usize,
+}
+
+impl BatchesTable {
+    pub fn new(columns: &[Col], rows: &Arc<dyn Batches>, env: &QueryEnv) -> BatchesTable {
+        BatchesTable { schema: schema_of(columns), rows: Arc::clone(rows), most: env.settings.batch_rows() }
+    }
+}
+
+#[async_trait]
+impl TableProvider for BatchesTable {
+    fn schema(&self) -> SchemaRef {
+        Arc::clone(&self.schema)
+    }
+    fn table_type(&self) -> TableType {
+        TableType::Base
+    }
+    async fn scan(
+        &self,
+        _: &dyn Session,
+        projection: Option<&Vec<usize>>,
+        _: &[DfExpr],
+        _: Option<usize>,
+    ) -> DfResult<Arc<dyn ExecutionPlan>> {
+        let all: Vec<usize> = (0..self.schema.fields().len()).collect();
+        let shown: Vec<usize> = projection.unwrap_or(&all).clone();
+        let schema = Arc::new(self.schema.project(&shown)?);
+        let (mut next, out) = (in_pieces(Arc::clone(&self.rows).open(), self.most, u64::MAX), Arc::clone(&schema));
+        let pull: Pull = Box::new(move || {
+            let Some((arrays, n)) = next()? else { return Ok(None) };
+            let columns = shown.iter().filter_map(|i| arrays.get(*i)).cloned().collect();
+            let options = RecordBatchOptions::new().with_row_count(Some(n));
+            RecordBatch::try_new_with_options(Arc::clone(&out), columns, &options)
+                .map(Some)
+                .map_err(|e| from_df(e.into()))
+        });
+        Ok(Arc::new(SourceExec::new("ReadFromPreparedSource".into(), schema, vec![pull], self.rows.count(), false)))
+    }
+}
+
+/// The same rows in batches of so many rows, and about so many bytes, at most.
+fn in_pieces(mut next: NextBatch, most_rows: usize, most_bytes: u64) -> NextBatch {
+    let (mut arrays, mut left, mut step) = (Vec::new(), 0..0, 0);
+    Box::new(move || {
+        while left.is_empty() {
+            arrays.clear();
+            let Some((columns, rows)) = next()? else { return Ok(None) };
+            let bytes: u64 = columns.iter().map(olly_types::batch::value_bytes).sum();
+            step = rows.div_ceil(bytes.div_ceil(most_bytes).max(1) as usize).min(most_rows);
+            (arrays, left) = (columns, 0..rows);
+        }
+        let (from, rows) = (left.start, step.min(left.len()));
+        left.start += rows;
+        Ok(Some((arrays.iter().map(|array| array.slice(from, rows)).collect(), rows)))
+    })
+}
+
+/// The rows of data in a format: `file` and `input`.
+#[derive(Clone)]
+pub enum DataRows {
+    /// Up to [`DataRows::FEW_BYTES`], which get the plans of small tables and may be read any number of times.
+    Whole(Block),
+    /// Of these columns, read while the query runs.
+    Streamed(Vec<(String, Type)>, Arc<dyn Batches>),
+}
+
+impl DataRows {
+    pub const FEW_BYTES: u64 = 16 << 20;
+}
+
+/// Blocks that are decoded while the query runs, as its batches.
+pub fn streamed(env: &QueryEnv, mut next: impl FnMut() -> Result<Option<Block>> + Send + 'static) -> NextBatch {
+    let (counters, mut held, mut before) = (Arc::clone(&env.counters), env.memory.empty(), 0);
+    let blocks: NextBatch = Box::new(move || {
+        let Some(block) = next()? else {
+            held.resize(0)?;
+            return Ok(None);
+        };
+        // A piece keeps all of its block, and the few that are on their way up are of this one and the one before.
+        let bytes = block.bytes();
+        held.resize(std::mem::replace(&mut before, bytes) + bytes)?;
+        counters.read_rows.fetch_add(block.rows as u64, Ordering::Relaxed);
+        Ok(Some((block.columns.into_iter().map(|(.., array)| array).collect(), block.rows)))
+    });
+    in_pieces(blocks, usize::MAX, super::guard::TARGET)
+}
