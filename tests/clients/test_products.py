@@ -55,3 +55,9 @@ def test_long_constants_are_not_gone_through_for_each_byte(small, call, wanted):
 
 def test_an_automaton_is_asked_for(small):
     refused(small, "SELECT multiSearchAny(materialize('a'), arrayMap(x -> repeat(toString(x), 1000), range(2000)))")
+
+
+@pytest.mark.parametrize("link", [" INTERSECT SELECT 1", " EXCEPT SELECT 2", " UNION DISTINCT SELECT 1 UNION ALL SELECT 2"], ids=str.strip)
+def test_a_chain_of_set_operations_is_no_deeper_than_the_stack(small, link):
+    assert small.query(f"SELECT min(x) FROM (SELECT 1 AS x{link * 20})") == "1\n"
+    refused(small, f"SELECT 1{link * 3000}", 167)

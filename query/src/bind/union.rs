@@ -29,22 +29,31 @@ impl Binder<'_> {
             let all = keeps_duplicates(self.meant_operator(*op, chain))?;
             let last = i + 1 == chain.rest.len() && chain.end().is_some();
             if let Some(intersect) = intersects(*op) {
-                let left = self.union_of(std::mem::take(&mut bounds), std::mem::take(&mut distinct))?;
+                let left = self.union_below(std::mem::take(&mut bounds), std::mem::take(&mut distinct))?;
                 let right = self.query_in_union(q, outer, &with, last)?;
+                self.count_step(0)?;
                 bounds = vec![self.set_operation(left, right, SetOperation { intersect, distinct: !all })?];
                 continue;
             }
             if all && distinct {
-                bounds = vec![self.union_of(std::mem::take(&mut bounds), true)?];
+                bounds = vec![self.union_below(std::mem::take(&mut bounds), true)?];
                 distinct = false;
             }
             if !all {
                 if !distinct && bounds.len() > 1 {
-                    bounds = vec![self.union_of(std::mem::take(&mut bounds), false)?];
+                    bounds = vec![self.union_below(std::mem::take(&mut bounds), false)?];
                 }
                 distinct = true;
             }
             bounds.push(self.query_in_union(q, outer, &with, last)?);
+        }
+        self.union_of(bounds, distinct)
+    }
+
+    /// The queries so far as the input of another kind of operator: a flat chain becomes a plan that is as deep as it has such changes.
+    fn union_below(&self, bounds: Vec<Bound>, distinct: bool) -> Result<Bound> {
+        if distinct || bounds.len() > 1 {
+            self.count_step(0)?;
         }
         self.union_of(bounds, distinct)
     }

@@ -20,7 +20,7 @@ const CONSTANT_COPIES: u64 = 8;
 const FEW_CONSTANTS: u64 = 4 << 20;
 /// Levels that a call may become: whatever reads an expression takes some of the stack for each.
 const DEEPEST: usize = 3_000;
-/// Joins, ARRAY JOINs and windows that may stand on each other in a plan, for the same reason.
+/// Joins, ARRAY JOINs, windows and set operations that may stand on each other in a plan, for the same reason.
 const MOST_STEPS: usize = 1_000;
 /// Bytes of a thread's stack that binding may take, some 4 KiB for each call in another. The rest of the 16 MiB is for what is
 /// evaluated at the bottom.
@@ -261,7 +261,8 @@ impl Binder<'_> {
     pub(super) fn count_step(&self, columns: usize) -> Result<()> {
         let steps = self.work.steps.get() + 1;
         if steps > MOST_STEPS {
-            let text = format!("Too many joins, ARRAY JOINs and windows on each other. Maximum: {MOST_STEPS}");
+            let text =
+                format!("Too many joins, ARRAY JOINs, windows and set operations on each other. Maximum: {MOST_STEPS}");
             return Err(Error::new(Code::TooDeepAst, text));
         }
         self.work.steps.set(steps);
