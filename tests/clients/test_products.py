@@ -61,3 +61,18 @@ def test_an_automaton_is_asked_for(small):
 def test_a_chain_of_set_operations_is_no_deeper_than_the_stack(small, link):
     assert small.query(f"SELECT min(x) FROM (SELECT 1 AS x{link * 20})") == "1\n"
     refused(small, f"SELECT 1{link * 3000}", 167)
+
+
+def each(text, n, between=", "):
+    return between.join(text.replace("#", str(i)) for i in range(n))
+
+
+@pytest.mark.parametrize("value, key", [("count()", "text"), ("count()", "toFixedString(text, 1000000)"), ("groupArray(text)", "number")])
+def test_a_wide_row_is_asked_for_in_all_its_sets(small, value, key):
+    sql = f"repeat(toString(number), n) AS text SELECT {value} FROM numbers(3) GROUP BY CUBE({key}, {each('number + 1#', 10)}) FORMAT Null"
+    refused(small, f"WITH 1000000 AS n, {sql}")
+
+
+def test_many_sets_count_all_rows_of_a_batch_that_is_cut(small):
+    groups = f"SELECT count() AS c FROM numbers(3000) GROUP BY CUBE({each('(number + #) % 2', 8)})"
+    assert small.query(f"SELECT count(), sum(c) FROM ({groups})") == f"{2 * 256 - 1}\t{3000 * 256}\n"

@@ -10,6 +10,7 @@ use super::blocks;
 use super::cross_join::ProductExec;
 use super::filter::FilterRowsExec;
 use super::first_rows::first_rows;
+use super::for_sets::ForSetsExec;
 use super::group::GroupExec;
 use super::held::{compacted, held_bytes, shortened};
 use super::join_room::{self, PairMemory};
@@ -96,9 +97,11 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
             return Ok(Transformed::yes(guard(join, room.map_or(Counts::All, Counts::Asked))));
         }
         if let Some(stage) = node.downcast_ref::<AggregateExec>() {
+            let sets = stage.group_expr().groups().len();
             return Ok(Transformed::yes(match GroupExec::of(stage, env)? {
                 Some(own) if own.needs_guard() => guard(Arc::new(own), Counts::Buffers),
                 Some(own) => Arc::new(own),
+                None if sets > 1 => guard(over(node, 0, |rows| ForSetsExec::over(rows, sets, env))?, Counts::Buffers),
                 None => guard(node, Counts::Buffers),
             }));
         }

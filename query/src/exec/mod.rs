@@ -23,6 +23,7 @@ pub mod fill_row;
 mod filter;
 mod first_rows;
 pub mod fold;
+mod for_sets;
 mod forget;
 mod gather;
 mod group;
