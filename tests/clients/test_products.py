@@ -76,3 +76,10 @@ def test_a_wide_row_is_asked_for_in_all_its_sets(small, value, key):
 def test_many_sets_count_all_rows_of_a_batch_that_is_cut(small):
     groups = f"SELECT count() AS c FROM numbers(3000) GROUP BY CUBE({each('(number + #) % 2', 8)})"
     assert small.query(f"SELECT count(), sum(c) FROM ({groups})") == f"{2 * 256 - 1}\t{3000 * 256}\n"
+
+
+@pytest.mark.parametrize("sql", ["SELECT min(a), max(a) FROM t FORMAT Null", "SELECT a FROM t FORMAT Null SETTINGS extremes = 1"], ids=["max", "extremes"])
+def test_the_items_of_an_array_that_is_kept_are_asked_for(small, sql):
+    rows = "t AS (SELECT range(n + number) AS a FROM numbers(3))"
+    small.query(f"WITH 1000 AS n, {rows} {sql}")
+    refused(small, f"WITH 15000000 AS n, {rows} {sql}")

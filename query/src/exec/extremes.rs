@@ -7,6 +7,7 @@ use super::node::only;
 use super::rows::RowOperator;
 use crate::agg::{States, combinator::resolve};
 use crate::engine::Block;
+use crate::expr::meter;
 use crate::plan::udf::to_df;
 use crate::plan::{ColId, Output, Plan};
 use arrow::array::{ArrayRef, AsArray, StructArray};
@@ -15,6 +16,7 @@ use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use futures::StreamExt;
+use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result, Type};
 use parking_lot::Mutex;
 use std::sync::Arc;
@@ -22,6 +24,8 @@ use std::sync::Arc;
 pub struct Extremes {
     columns: Vec<(String, Type, Ends)>,
     any: bool,
+    /// What the states take.
+    held: Option<Reservation>,
 }
 
 enum Ends {
@@ -69,6 +73,14 @@ impl Ends {
         }
     }
 
+    fn bytes(&self) -> usize {
+        match self {
+            Ends::Value(ends) => ends.iter().map(|(_, states)| states.bytes()).sum(),
+            Ends::Tuple(elements) => elements.iter().map(|(_, ends)| ends.bytes()).sum(),
+            Ends::TupleOrNull(ends, _) => ends.bytes(),
+        }
+    }
+
     /// Two rows: the least and the greatest value.
     fn finish(&mut self, ty: &Type) -> Result<ArrayRef> {
         match self {
@@ -97,13 +109,17 @@ impl Ends {
 impl Extremes {
     pub fn new(header: &[Output]) -> Result<Extremes> {
         let columns = header.iter().map(|o| Ok((o.name.clone(), o.ty.clone(), Ends::new(&o.ty)?)));
-        Ok(Extremes { columns: columns.collect::<Result<_>>()?, any: false })
+        Ok(Extremes { columns: columns.collect::<Result<_>>()?, any: false, held: None })
     }
 
     /// The first `rows` of each column.
-    pub fn add<'a>(&mut self, columns: impl Iterator<Item = &'a ArrayRef>, rows: usize) -> Result<()> {
+    pub fn add<'a>(&mut self, columns: impl Iterator<Item = &'a ArrayRef>, rows: usize, env: &QueryEnv) -> Result<()> {
         self.any |= rows > 0;
-        self.columns.iter_mut().zip(columns).try_for_each(|((.., ends), array)| ends.add(&array.slice(0, rows)))
+        let metered = meter::enter(&env.context);
+        self.columns.iter_mut().zip(columns).try_for_each(|((.., ends), array)| ends.add(&array.slice(0, rows)))?;
+        drop(metered);
+        let bytes: usize = self.columns.iter().map(|(.., ends)| ends.bytes()).sum();
+        Ok(self.held.get_or_insert_with(|| env.memory.empty()).resize(bytes as u64)?)
     }
 
     /// None of a result without rows.
@@ -163,17 +179,18 @@ impl RowOperator for Seen {
         self: Arc<Self>,
         inputs: Vec<SendableRecordBatchStream>,
         keys: &[Vec<usize>],
-        _: &Arc<QueryEnv>,
+        env: &Arc<QueryEnv>,
     ) -> DfResult<SendableRecordBatchStream> {
         let input = only(inputs, "extremes")?;
         let (schema, places) = (input.schema(), keys.first().cloned().unwrap_or_default());
-        let mut left = self.most;
+        let (mut left, env) = (self.most, Arc::clone(env));
         let passed = input.map(move |batch| -> DfResult<_> {
             let batch = batch?;
             let rows = batch.num_rows().min(left);
             left -= rows;
             if let Some(extremes) = self.extremes.lock().as_mut() {
-                extremes.add(places.iter().filter_map(|place| batch.columns().get(*place)), rows).map_err(to_df)?;
+                let columns = places.iter().filter_map(|place| batch.columns().get(*place));
+                extremes.add(columns, rows, &env).map_err(to_df)?;
             }
             Ok(batch)
         });

@@ -366,7 +366,9 @@ impl BlockSource for StreamSource {
     async fn next(&mut self) -> Result<Option<Block>> {
         let block = self.block().await?;
         match (&block, &mut self.extremes) {
-            (Some(block), Some(extremes)) => extremes.add(block.columns.iter().map(|(.., array)| array), block.rows)?,
+            (Some(block), Some(extremes)) => {
+                extremes.add(block.columns.iter().map(|(.., array)| array), block.rows, &self.env)?
+            }
             (None, extremes) => {
                 if let Some(extremes) = extremes.take().or_else(|| self.seen.as_deref().and_then(Seen::take)) {
                     self.ends = extremes.finish()?;
