@@ -83,3 +83,9 @@ def test_the_items_of_an_array_that_is_kept_are_asked_for(small, sql):
     rows = "t AS (SELECT range(n + number) AS a FROM numbers(3))"
     small.query(f"WITH 1000 AS n, {rows} {sql}")
     refused(small, f"WITH 15000000 AS n, {rows} {sql}")
+
+
+@pytest.mark.parametrize("name", ["uniq", "max"])
+def test_a_window_over_a_long_text_ends_with_its_query(small, name):
+    refused(small, f"SELECT {name}(repeat(repeat('a', 1000), 4000)) OVER () FROM numbers(1000000) FORMAT Null", 159, max_execution_time=1)
+    until(small.is_idle, limit=5, what="the end of the work")

@@ -13,11 +13,15 @@ use crate::func::meeting;
 use arrow::array::{Array, ArrayRef, UInt32Array};
 use arrow::buffer::{BooleanBuffer, NullBuffer};
 use arrow::compute::concat;
+use olly_types::batch::{fitting_rows, spread_bytes};
 use olly_types::views::with_nulls;
 use olly_types::{Error, Result, Type};
 
 /// Rows that states are given at once.
 const FED: usize = 1 << 16;
+/// Bytes of rows that they are given at once, where these are wider than [`NARROW`]: all rows may share one long text.
+const FED_BYTES: u64 = 4 << 20;
+const NARROW: u64 = 256;
 /// Groups whose results are made at once, and the bytes of states from which on it are fewer.
 const GROUPS: usize = 1 << 14;
 const HELD: usize = 4 << 20;
@@ -205,7 +209,7 @@ impl<'a> Results<'a> {
             let rows = (end - from) as usize;
             if rows > 0 {
                 given.resize(rows, 0);
-                state.update(&slices(self.args, from as usize, rows), &given, 1)?;
+                update(state.as_mut(), &slices(self.args, from as usize, rows), &given, 1)?;
                 from = *end;
             }
             // Results of many are made at once.
@@ -232,7 +236,7 @@ impl<'a> Results<'a> {
             for (i, end) in some.iter().enumerate() {
                 let rows = (end - from) as usize;
                 given.resize(rows, 0);
-                state.update(&slices(self.args, from as usize, rows), &given, 1)?;
+                update(state.as_mut(), &slices(self.args, from as usize, rows), &given, 1)?;
                 from = *end;
                 made.push(state.finish(0, 1)?);
                 if i % 256 == 0 {
@@ -259,7 +263,7 @@ impl<'a> Results<'a> {
                 self.args.iter().map(|a| take(a, &at).map_err(internal)).collect::<Result<Vec<_>>>()?
             }
         };
-        self.states.update(&args, &self.of, self.groups)?;
+        update(self.states.as_mut(), &args, &self.of, self.groups)?;
         self.at.clear();
         self.of.clear();
         meter::tick()
@@ -284,6 +288,22 @@ impl<'a> Results<'a> {
         let all: Vec<&dyn Array> = self.done.iter().map(|a| a.as_ref()).collect();
         concat(&all).map_err(internal)
     }
+}
+
+/// [`States::update`], with looks at the query's end between wide rows. Numbers stay together: that decides how floats are added.
+fn update(states: &mut dyn States, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
+    let bytes = |from: usize, to: usize| args.iter().map(|a| spread_bytes(a.as_ref(), from, to)).sum::<u64>();
+    if bytes(0, groups.len()) <= FED_BYTES.max(NARROW * groups.len() as u64) {
+        return states.update(args, groups, total);
+    }
+    let (mut at, mut rest) = (0, groups);
+    while !rest.is_empty() {
+        let (part, behind) = rest.split_at(fitting_rows(rest.len(), FED_BYTES, |from, to| bytes(at + from, at + to)));
+        states.update(&slices(args, at, part.len()), part, total)?;
+        meter::tick()?;
+        (at, rest) = (at + part.len(), behind);
+    }
+    Ok(())
 }
 
 fn slices(args: &[ArrayRef], from: usize, rows: usize) -> Vec<ArrayRef> {

@@ -14,6 +14,9 @@ use arrow::datatypes::{DataType, Float32Type, Float64Type};
 use olly_types::{Result, Type, Value};
 use std::collections::VecDeque;
 
+/// Bytes of a text that take as long to compare as a number, about.
+const COMPARED: usize = 64;
+
 pub(super) fn compute(
     name: &str,
     args: &[ArrayRef],
@@ -80,7 +83,7 @@ fn by_first_element(
     let keys = wides(keys)?;
     let placed = |step: i64| {
         let keys: Vec<(i128, i64)> = keys.iter().zip(0i64..).map(|(key, row)| (*key, row * step)).collect();
-        queue(&keys, sought, counted, rows)
+        queue(&keys, 0, sought, counted, rows)
     };
     let (one, other) = (placed(1)?, placed(-1)?);
     Ok((one == other).then_some(one))
@@ -123,22 +126,30 @@ fn last(counted: &Counted, rows: &Rows<'_>) -> Vec<u32> {
 fn least(by: &ArrayRef, ty: &Type, sought: Sought, counted: &Counted, rows: &Rows<'_>) -> Result<Option<Vec<u32>>> {
     Ok(Some(match ty {
         Type::Array(_) | Type::Map(..) | Type::Tuple(_) | Type::Nothing => return Ok(None),
-        Type::Decimal(..) => queue(&wides(by)?, sought, counted, rows)?,
+        Type::Decimal(..) => queue(&wides(by)?, 0, sought, counted, rows)?,
         _ => match by.data_type() {
             DataType::BinaryView => {
                 let texts = by.as_binary_view();
-                queue(&(0..texts.len()).map(|i| texts.value(i)).collect::<Vec<&[u8]>>(), sought, counted, rows)?
+                let texts: Vec<&[u8]> = (0..texts.len()).map(|i| texts.value(i)).collect();
+                queue(&texts, texts.iter().map(|text| text.len()).max().unwrap_or(0), sought, counted, rows)?
             }
             DataType::FixedSizeBinary(_) => {
                 let texts = by.as_fixed_size_binary();
-                queue(&(0..by.len()).map(|i| texts.value(i)).collect::<Vec<&[u8]>>(), sought, counted, rows)?
+                queue(&(0..by.len()).map(|i| texts.value(i)).collect::<Vec<&[u8]>>(), 0, sought, counted, rows)?
             }
-            _ => with_native!(ty, T => queue(&natives::<T>(by)?, sought, counted, rows))?,
+            _ => with_native!(ty, T => queue(&natives::<T>(by)?, 0, sought, counted, rows))?,
         },
     }))
 }
 
-fn queue<T: PartialOrd>(values: &[T], sought: Sought, counted: &Counted, rows: &Rows<'_>) -> Result<Vec<u32>> {
+/// `longest`: the bytes of the longest text, which all rows may share.
+fn queue<T: PartialOrd>(
+    values: &[T],
+    longest: usize,
+    sought: Sought,
+    counted: &Counted,
+    rows: &Rows<'_>,
+) -> Result<Vec<u32>> {
     // NaN gives way to every number, and to no other NaN.
     let nan = |v: &T| v.partial_cmp(v).is_none();
     let better = |a: u32, b: u32| {
@@ -147,10 +158,11 @@ fn queue<T: PartialOrd>(values: &[T], sought: Sought, counted: &Counted, rows: &
     };
     let mut out = Vec::with_capacity(rows.len());
     let mut best: VecDeque<u32> = VecDeque::new();
-    let mut seen = 0;
+    let (mut seen, mut compared) = (0, meter::Comparisons::default());
     for (i, (start, end)) in rows.frames.start.iter().zip(&rows.frames.end).enumerate() {
         for row in seen.max(*start)..*end {
             if counted.has(row as usize) {
+                compared.add(1 + longest / COMPARED)?;
                 while best.back().is_some_and(|last| better(row, *last)) {
                     best.pop_back();
                 }
