@@ -89,3 +89,9 @@ def test_the_items_of_an_array_that_is_kept_are_asked_for(small, sql):
 def test_a_window_over_a_long_text_ends_with_its_query(small, name):
     refused(small, f"SELECT {name}(repeat(repeat('a', 1000), 4000)) OVER () FROM numbers(1000000) FORMAT Null", 159, max_execution_time=1)
     until(small.is_idle, limit=5, what="the end of the work")
+
+
+@pytest.mark.parametrize("matchers", [each("COLUMNS('x#')", 5000), "* " + each("EXCEPT('x#.*y')", 3000, " ")], ids=["COLUMNS", "EXCEPT"])
+def test_many_patterns_over_many_columns_end_with_their_query(small, matchers):
+    refused(small, f"SELECT 1, {matchers} FROM (SELECT {each('1 c#', 8000)}) FORMAT Null", 159, max_execution_time=1)
+    until(small.is_idle, limit=3, what="the end of the work")

@@ -24,6 +24,7 @@ impl Binder<'_> {
             };
             let columns = self.matches(item, s)?.unwrap_or_default();
             for (e, name) in items.iter().filter(|(_, name)| columns.iter().any(|(own, _)| *own == name.value)) {
+                self.env.cancel.check()?;
                 let gone = transformers(item).iter().take(at).map(|before| leaves_out(before, &name.value));
                 if !gone.collect::<Result<Vec<_>>>()?.contains(&true) {
                     out.push((name.value.as_str(), e));

@@ -66,12 +66,15 @@ impl<'a> Binder<'a> {
             },
             ast::ExprKind::Columns(m) => match &m.pattern {
                 ast::ColumnsPattern::Regex(re) => {
+                    // What finds no column adds no node, so nobody else would look.
+                    self.env.cancel.check()?;
                     let re = regex(re)?;
                     self.picked_columns(&m.qualifier, &|name| re.is_match(name.as_bytes()), s)?
                 }
                 ast::ColumnsPattern::List(list) if m.qualifier.is_empty() => self.listed_columns(list, s)?,
                 // Behind a table's name the list is a pattern too: it gives no order, and may name what is not there.
                 ast::ColumnsPattern::List(list) => {
+                    self.env.cancel.check()?;
                     let names: HashSet<String> = list.iter().map(crate::sql::column_name).collect();
                     self.picked_columns(&m.qualifier, &|name| names.contains(name), s)?
                 }
@@ -351,6 +354,7 @@ impl<'a> Binder<'a> {
             // What was replaced goes by its new expression to what is applied.
             let (mut written, mut renamed) = (None, false);
             for t in transformers {
+                self.env.cancel.check()?;
                 match t {
                     _ if column && leaves_out(t, &name)? => continue 'items,
                     ast::Transformer::Replace { items, .. } if column => {
