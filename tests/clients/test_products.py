@@ -95,3 +95,7 @@ def test_a_window_over_a_long_text_ends_with_its_query(small, name):
 def test_many_patterns_over_many_columns_end_with_their_query(small, matchers):
     refused(small, f"SELECT 1, {matchers} FROM (SELECT {each('1 c#', 8000)}) FORMAT Null", 159, max_execution_time=1)
     until(small.is_idle, limit=3, what="the end of the work")
+
+
+def test_rows_that_are_filled_in_are_cut_by_their_many_columns(small):
+    small.query(f"SELECT number AS n, materialize(({times(repr('a'), 6000)})) FROM numbers(1) ORDER BY n WITH FILL TO 8200 FORMAT Null")

@@ -197,7 +197,7 @@ impl<'a> Out<'a> {
         };
         let copied = places.prefix.iter().chain(&places.order).copied().filter(is_large).collect();
         Ok(Out {
-            padded: what.types.iter().map(|ty| ty.padded_bytes() as u64).sum(),
+            padded: schema.fields().iter().map(|field| least_bytes(field.data_type())).sum(),
             copied,
             bytes: 0,
             filled: vec![Vec::new(); places.filled.len()],
@@ -271,6 +271,8 @@ impl<'a> Out<'a> {
         if self.what.interpolate.is_empty() {
             return Ok(Vec::new());
         }
+        // A row of thousands of such columns takes milliseconds.
+        self.env.cancel.check()?;
         self.look_back()?;
         let types = self.places.read.iter().filter_map(|p| self.what.types.get(*p));
         let inputs = self.read.iter().zip(types);
@@ -390,6 +392,17 @@ impl<'a> Out<'a> {
             columns.push(metered::interleave(&both, &picks)?);
         }
         Ok(RecordBatch::try_new(Arc::clone(&self.schema), columns)?)
+    }
+}
+
+/// What a value takes however short it is.
+fn least_bytes(ty: &DataType) -> u64 {
+    match ty {
+        DataType::Struct(fields) => fields.iter().map(|field| least_bytes(field.data_type())).sum(),
+        DataType::FixedSizeBinary(n) => *n as u64,
+        DataType::Dictionary(_, values) => least_bytes(values),
+        // A text has a view.
+        other => other.primitive_width().unwrap_or(size_of::<u128>()) as u64,
     }
 }
 
