@@ -99,3 +99,12 @@ def test_many_patterns_over_many_columns_end_with_their_query(small, matchers):
 
 def test_rows_that_are_filled_in_are_cut_by_their_many_columns(small):
     small.query(f"SELECT number AS n, materialize(({times(repr('a'), 6000)})) FROM numbers(1) ORDER BY n WITH FILL TO 8200 FORMAT Null")
+
+
+@pytest.mark.parametrize("sql", [
+    "SELECT number AS k, range(toUInt32({n} + number)) AS a FROM numbers(1) ORDER BY k WITH FILL TO 3 INTERPOLATE (a AS a)",
+    "SELECT 1 FROM values(range(toUInt32(materialize({n}))))",
+], ids=["INTERPOLATE", "values"])
+def test_the_items_of_an_array_that_becomes_a_value_are_asked_for(small, sql):
+    small.query(f"{sql.format(n=1000)} FORMAT Null")
+    refused(small, f"{sql.format(n=14_000_000)} FORMAT Null")

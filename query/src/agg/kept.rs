@@ -4,12 +4,11 @@ use super::encoded::{Builder, put_row};
 use super::groups::value_heap;
 use super::{States, take_first};
 use crate::expr::internal;
-use crate::expr::metered::{array_of, ask, hold_fixed};
+use crate::expr::metered::{array_of, hold_fixed, value_at};
 use crate::func::num::{Native, array, borrowed};
 use crate::state::{Reader, put_bytes, put_value, take_encoded, take_value};
 use arrow::array::{Array, ArrayRef, AsArray, make_comparator};
 use arrow::compute::SortOptions;
-use olly_types::value::value_at;
 use olly_types::{Result, Type, Value};
 use smallvec::SmallVec;
 use std::cmp::Ordering;
@@ -256,31 +255,6 @@ fn heap(kept: &(Value, Option<Value>)) -> usize {
     value_heap(&kept.0) + kept.1.as_ref().map_or(0, value_heap)
 }
 
-/// How many values stand inside of these rows of a column.
-fn values_inside(column: &dyn Array, from: usize, to: usize) -> usize {
-    let listed = |offsets: &[i32], items: &dyn Array| {
-        let at = |row: usize| offsets.get(row).map_or(0, |offset| *offset as usize);
-        at(to).saturating_sub(at(from)) + values_inside(items, at(from), at(to))
-    };
-    if let Some(lists) = column.as_list_opt::<i32>() {
-        listed(lists.value_offsets(), lists.values().as_ref())
-    } else if let Some(maps) = column.as_map_opt() {
-        listed(maps.value_offsets(), maps.entries())
-    } else if let Some(tuples) = column.as_struct_opt() {
-        tuples.columns().iter().map(|part| to.saturating_sub(from) + values_inside(part.as_ref(), from, to)).sum()
-    } else {
-        0
-    }
-}
-
-/// The value of a row, or the meter's error: an item of one byte becomes a [`Value`] too.
-fn asked_value(column: &ArrayRef, row: usize, ty: &Type) -> Result<Value> {
-    if column.data_type().is_nested() {
-        ask(values_inside(column.as_ref(), row, row + 1).saturating_mul(size_of::<Value>()))?;
-    }
-    value_at(column, row, ty)
-}
-
 impl Kept {
     fn boxed(value: Type, by: Option<Type>, keep: Keep) -> Box<dyn States> {
         Box::new(Kept { value, by, keep, groups: Vec::new(), best: Vec::new(), heap: 0 })
@@ -358,8 +332,8 @@ impl States for Kept {
         let (ty, by) = (self.value.clone(), self.by.clone());
         for row in self.contenders(args, groups)? {
             let row = row as usize;
-            let by = by.as_ref().map(|by| asked_value(&args[1], row, by)).transpose()?;
-            self.offer(groups[row] as usize, || asked_value(&args[0], row, &ty), by)?;
+            let by = by.as_ref().map(|by| value_at(&args[1], row, by)).transpose()?;
+            self.offer(groups[row] as usize, || value_at(&args[0], row, &ty), by)?;
         }
         Ok(())
     }

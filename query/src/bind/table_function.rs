@@ -14,14 +14,14 @@ use super::hints::hint;
 use super::{Binder, Scope, Source, SourceColumn, Target};
 use crate::engine::{Block, SystemContext, Used};
 use crate::exec::numbers::Series;
-use crate::expr::{Expr, eval};
+use crate::expr::{Expr, eval, meter, metered};
 use crate::func::Column;
 use crate::plan::{Col, Plan};
 use crate::sql::ast::{self, ExprKind, Literal};
 use crate::typing::common_type;
 use converted::Written;
 use olly_types::schema::Engine;
-use olly_types::value::{array_of, value_at};
+use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -278,7 +278,10 @@ impl Binder<'_> {
             Column::Array(a) | Column::Const(a) => a,
             Column::Lambda(_) => return Err(Error::new(Code::BadArguments, "a lambda is no value")),
         };
-        Ok(Expr::literal(value_at(&array, 0, &bound.ty)?, bound.ty))
+        self.work.of_expression(self.env, || {
+            let _metered = meter::enter(&self.env.context);
+            Ok(Expr::literal(metered::value_at(&array, 0, &bound.ty)?, bound.ty))
+        })
     }
 
     /// An argument that is a text, where it may be something else.

@@ -8,7 +8,7 @@ use super::gather::Keys;
 use super::guard::TARGET;
 use super::node::only;
 use super::rows::RowOperator;
-use crate::expr::{Expr, eval, metered};
+use crate::expr::{Expr, eval, meter, metered};
 use crate::func::Column;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayData, ArrayRef, RecordBatch, StructArray, make_array, new_null_array};
@@ -273,6 +273,7 @@ impl<'a> Out<'a> {
         }
         // A row of thousands of such columns takes milliseconds.
         self.env.cancel.check()?;
+        let _metered = meter::enter(&self.env.context);
         self.look_back()?;
         let types = self.places.read.iter().filter_map(|p| self.what.types.get(*p));
         let inputs = self.read.iter().zip(types);
@@ -281,7 +282,7 @@ impl<'a> Out<'a> {
         let mut out = Vec::with_capacity(self.what.interpolate.len());
         for e in &self.what.interpolate {
             let array = eval(e, &inputs, 1, &self.env.context)?.into_array(1)?;
-            let value = value_at(&array, 0, &e.ty)?;
+            let value = metered::value_at(&array, 0, &e.ty)?;
             self.bytes += metered::bytes_of(std::slice::from_ref(&value), &e.ty)? as u64;
             out.push(value);
         }
@@ -291,9 +292,10 @@ impl<'a> Out<'a> {
     /// Takes what interpolation reads from the last row, if that is one of the batch.
     fn look_back(&mut self) -> Result<()> {
         if let (Some(Pick::Row(row)), Some(batch)) = (self.picks.last(), &self.batch) {
+            let _metered = meter::enter(&self.env.context);
             for (value, place) in self.read.iter_mut().zip(&self.places.read) {
                 let ty = self.what.types.get(*place).unwrap_or(&Type::Nothing);
-                *value = value_at(batch.column(*place), *row, ty)?;
+                *value = metered::value_at(batch.column(*place), *row, ty)?;
             }
         }
         Ok(())

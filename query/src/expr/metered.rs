@@ -88,6 +88,31 @@ pub fn array_of(values: &[Value], ty: &Type) -> Result<ArrayRef> {
     olly_types::value::array_of(values, ty)
 }
 
+/// How many values stand inside of these rows of a column.
+fn values_inside(column: &dyn Array, from: usize, to: usize) -> usize {
+    let listed = |offsets: &[i32], items: &dyn Array| {
+        let at = |row: usize| offsets.get(row).map_or(0, |offset| *offset as usize);
+        at(to).saturating_sub(at(from)) + values_inside(items, at(from), at(to))
+    };
+    if let Some(lists) = column.as_list_opt::<i32>() {
+        listed(lists.value_offsets(), lists.values().as_ref())
+    } else if let Some(maps) = column.as_map_opt() {
+        listed(maps.value_offsets(), maps.entries())
+    } else if let Some(tuples) = column.as_struct_opt() {
+        tuples.columns().iter().map(|part| to.saturating_sub(from) + values_inside(part.as_ref(), from, to)).sum()
+    } else {
+        0
+    }
+}
+
+/// [`olly_types::value::value_at`], or the meter's error: an item of one byte becomes a [`Value`] too.
+pub fn value_at(column: &ArrayRef, row: usize, ty: &Type) -> Result<Value> {
+    if column.data_type().is_nested() {
+        ask(values_inside(column.as_ref(), row, row + 1).saturating_mul(size_of::<Value>()))?;
+    }
+    olly_types::value::value_at(column, row, ty)
+}
+
 /// What values take on their way into an array, beyond a number each; or the meter's error.
 pub fn bytes_of(values: &[Value], ty: &Type) -> Result<usize> {
     let mut count = Count { bytes: 0, asked: 0 };
