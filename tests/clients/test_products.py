@@ -108,3 +108,9 @@ def test_rows_that_are_filled_in_are_cut_by_their_many_columns(small):
 def test_the_items_of_an_array_that_becomes_a_value_are_asked_for(small, sql):
     small.query(f"{sql.format(n=1000)} FORMAT Null")
     refused(small, f"{sql.format(n=14_000_000)} FORMAT Null")
+
+
+def test_wide_values_of_short_texts_are_asked_for(small):
+    sql = "SELECT count() FROM values('a FixedString(1000000)', {}) SETTINGS allow_suspicious_fixed_string_types = 1"
+    assert small.query(sql.format(times("'a'", 3))) == "3\n"
+    refused(small, sql.format(times("'a'", 3000)))

@@ -486,11 +486,16 @@ impl Binder<'_> {
             }
         };
         let mut block = Block { columns: Vec::with_capacity(columns.len()), rows: rows.len() };
+        let meters = meter::enter(&self.env.context);
         for ((name, ty), column) in columns.into_iter().zip(given) {
-            let values = column.into_iter().map(|e| self.value_of(e, &ty, written)).collect::<Result<Vec<_>>>()?;
-            let array = array_of(&values, &ty)?;
+            // A short text becomes a FixedString of its whole width.
+            let value = |e| meter::room(0).and_then(|()| self.value_of(e, &ty, written));
+            let values = column.into_iter().map(value).collect::<Result<Vec<_>>>()?;
+            let array = metered::array_of(&values, &ty)?;
             block.columns.push((name, ty, array));
         }
+        drop(meters);
+        self.env.hold(self.env.memory.reserve(block.bytes())?);
         Ok(self.rows_source(&block, alias, None))
     }
 }
