@@ -283,6 +283,14 @@ def test_a_small_otlp_request_keeps_within_memory(shared, name):
     assert shared.peak_mib() <= PEAK_MIB
 
 
+@pytest.mark.parametrize("body", [b"%s", b'{"resourceLogs":%s}', b'{"resourceLogs":[{"scopeLogs":[{"logRecords":[{"traceId":%s}]}]}]}'], ids=["all", "list", "id"])
+def test_an_error_of_otlp_quotes_the_start_of_a_value(shared, body):
+    with contextlib.closing(http.client.HTTPConnection(shared.address["otlp-http"], timeout=120)) as connection:
+        connection.request("POST", "/v1/logs", zstd(body % (b'"' + b"\x7f" * MIB + b'"')), {"Content-Type": "application/json", "Content-Encoding": "zstd"})
+        response = connection.getresponse()
+        assert (response.status, len(response.read()) < 2000) == (400, True)
+
+
 @pytest.mark.parametrize("encoding, level, code", [("zstd", 22, NO_MEMORY), ("xz", 9, NO_MEMORY), ("zstd", 19, TAKEN), ("xz", 6, TAKEN), ("br", 9, TAKEN)])
 def test_the_encoder_of_an_answer_takes_of_the_budget(own, encoding, level, code):
     server = own("--memory", f"{BUDGET_MIB}MiB").start()

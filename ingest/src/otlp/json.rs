@@ -10,7 +10,7 @@ use super::descriptor::{self, FieldDef, Kind, Message};
 use super::{DecodeError, Signal};
 use serde::de::{Deserialize, DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde_json::value::RawValue;
-use std::fmt;
+use std::fmt::{self, Write};
 
 /// Keys of a body that are no fields: ignored as the protocol wants, though their sender may have meant something by them.
 #[derive(Clone, Debug, Default)]
@@ -23,6 +23,35 @@ pub struct Ignored {
 
 /// Characters of an unknown key that its sender is told.
 const KEY_CHARS: usize = 100;
+/// Bytes of a wrong value that its sender is told.
+const VALUE_BYTES: usize = 200;
+/// Bytes of an error about a field. Those of serde_json quote the whole of a text, with six bytes for one that does not print.
+const ERROR_BYTES: usize = 500;
+
+/// The first bytes of a text, of which no more is made.
+fn brief(text: impl fmt::Display, most: usize) -> String {
+    struct Start {
+        text: String,
+        most: usize,
+    }
+    impl Write for Start {
+        fn write_str(&mut self, more: &str) -> fmt::Result {
+            let (fits, rest) = more.split_at(more.floor_char_boundary(self.most.saturating_sub(self.text.len())));
+            self.text.push_str(fits);
+            if rest.is_empty() { Ok(()) } else { Err(fmt::Error) }
+        }
+    }
+    let mut start = Start { text: String::new(), most };
+    if write!(start, "{text}").is_err() {
+        start.text.push_str("...");
+    }
+    start.text
+}
+
+/// The error of a text that is not `what` its field takes.
+fn is_not<E: Error>(text: &str, what: &str) -> E {
+    E::custom(format!("{} is not {what}", brief(format_args!("{text:?}"), VALUE_BYTES)))
+}
 
 /// The protobuf form of a JSON body, and what it leaves out.
 pub fn to_protobuf(signal: Signal, body: &[u8]) -> Result<(Vec<u8>, Ignored), DecodeError> {
@@ -30,7 +59,7 @@ pub fn to_protobuf(signal: Signal, body: &[u8]) -> Result<(Vec<u8>, Ignored), De
     let mut out = Out { bytes: Vec::with_capacity(body.len() / 2), ..Out::default() };
     let mut json = serde_json::Deserializer::from_slice(body);
     let result = MessageSeed { message, out: &mut out }.deserialize(&mut json).and_then(|()| json.end());
-    result.map_err(|e| DecodeError::Json(e.to_string()))?;
+    result.map_err(|e| DecodeError::Json(brief(e, 2 * ERROR_BYTES)))?;
     Ok((out.bytes, out.ignored))
 }
 
@@ -72,7 +101,7 @@ impl Out {
         if std::mem::replace(&mut self.named, true) {
             return e;
         }
-        E::custom(format!("{}.{field}: {e}", message.name))
+        E::custom(format!("{}.{field}: {}", message.name, brief(e, ERROR_BYTES)))
     }
 }
 
@@ -361,7 +390,7 @@ impl Visitor<'_> for Element<'_> {
         let number = self.field.number;
         match self.field.kind {
             Kind::Hex => {
-                let raw = from_hex(text).ok_or_else(|| E::custom(format!("{text:?} is not hex")))?;
+                let raw = from_hex(text).ok_or_else(|| is_not::<E>(text, "hex"))?;
                 self.out.slice(number, &raw);
             }
             Kind::Bytes => {
@@ -373,17 +402,17 @@ impl Visitor<'_> for Element<'_> {
                     "NaN" => f64::NAN,
                     "Infinity" => f64::INFINITY,
                     "-Infinity" => f64::NEG_INFINITY,
-                    text => text.parse().map_err(|_| E::custom(format!("{text:?} is not a number")))?,
+                    text => text.parse().map_err(|_| is_not::<E>(text, "a number"))?,
                 };
                 return self.double(f);
             }
             Kind::Enum(names) => {
                 let known = names.iter().find(|(name, _)| *name == text).map(|(_, n)| i128::from(*n));
                 let n = known.or_else(|| text.parse().ok());
-                return self.integer(n.ok_or_else(|| E::custom(format!("{text:?} is not a known name")))?);
+                return self.integer(n.ok_or_else(|| is_not::<E>(text, "a known name"))?);
             }
             _ => {
-                let n = text.parse().map_err(|_| E::custom(format!("{text:?} is not an integer")))?;
+                let n = text.parse().map_err(|_| is_not::<E>(text, "an integer"))?;
                 return self.integer(n);
             }
         }
