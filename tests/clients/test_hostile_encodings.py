@@ -247,8 +247,8 @@ def request(records, resource=b"", scopes=1):
     return field(1, field(1, resource) + field(2, records) * scopes)
 
 
-def wide(length):
-    return field(1, field(1, b"k") + field(2, field(1, b"x" * length)))
+def wide(length, number=1):
+    return field(number, field(1, b"k") + field(2, field(1, b"x" * length)))
 
 
 def gauge(points, description=b""):
@@ -264,6 +264,9 @@ REQUESTS = {
     "a resource as large as a block": ("logs", lambda: request(field(2) * 5000, wide(800_000)), True),
     "scopes of a large resource": ("logs", lambda: request(field(2), wide(700_000), 1_000_000), True),
     "a description as large as a block": ("metrics", lambda: gauge(field(1) * 5000, b"d" * 800_000), True),
+    "refused records of a large resource": ("logs", lambda: request(field(2, b"\x09" + struct.pack("<Q", 1 << 62)) * 2000, wide(800_000)), True),
+    "spans of a large scope": ("traces", lambda: request(field(1, wide(800_000, 3)) + field(2) * 2000), True),
+    "a version as large as a block": ("logs", lambda: request(field(1, field(2, b"v" * 900_000)) + field(2) * 2000), True),
     "empty records": ("logs", lambda: request(field(2) * (10 * MIB)), True),
     "empty exemplars": ("metrics", lambda: gauge(field(1, field(5) * (7 * MIB))), False),
     "empty events": ("traces", lambda: span(field(11) * (7 * MIB)), False),

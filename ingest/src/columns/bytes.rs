@@ -218,6 +218,11 @@ impl DictCol {
     pub fn distinct(&self) -> usize {
         self.values.len()
     }
+    /// Bytes of these.
+    #[inline]
+    pub fn values_size(&self) -> usize {
+        self.values.size()
+    }
     /// The value of a key.
     pub fn value(&self, key: u32) -> &[u8] {
         self.values.get(key as usize)

@@ -22,6 +22,13 @@ const SEAL_BYTES: usize = limits::ENTRY_BYTES as usize * 3 / 4;
 /// long, so that a smaller one never carries a block from under [`SEAL_BYTES`] over the limit.
 const LARGE_RECORD_BYTES: usize = 32 << 10;
 
+/// The bytes of URLs, versions and units that count for a block's size. The first few do not, so that a usual request has the
+/// blocks that earlier builds made of it: a retry is known by them.
+#[inline]
+pub fn beyond_usual(bytes: usize) -> usize {
+    bytes.saturating_sub(16 << 10)
+}
+
 /// What the decoder needs to know besides the request.
 #[derive(Clone, Copy, Debug)]
 pub struct Frame {
@@ -198,9 +205,13 @@ impl<'m, B: BlockBuilder> Splitter<'m, B> {
         if let Some((builder, number)) = self.open.get_mut(index)
             && !builder.is_empty()
         {
+            let built = builder.size() as u64;
             let tables = std::mem::take(builder).finish()?;
             // The columns, and the entry that is made of them.
-            self.room.take(2 * tables.iter().flat_map(|t| &t.arrays).map(value_bytes).sum::<u64>())?;
+            let kept = 2 * tables.iter().flat_map(|t| &t.arrays).map(value_bytes).sum::<u64>();
+            // What was built and left out counts too (refused rows, a scope's attributes in spans): else nothing bounds the
+            // number of blocks, each of which takes its time and has its arrays.
+            self.room.take(kept.max(built))?;
             let group = GroupId(index as u32 + 1);
             self.done.blocks.push(Block { group, number: *number, tables });
             *number += 1;

@@ -1,6 +1,7 @@
 //! Resource and scope of a run of records: read once, stored once per block, repeated by number.
 
 use super::any::read_attribute;
+use super::blocks::beyond_usual;
 use super::reject::{Fault, Reason};
 use super::wire::{Field, Malformed, Walk};
 use crate::columns::{AttrBuf, DictCol, InternedMaps};
@@ -269,7 +270,8 @@ impl ContextCols {
     /// Bytes of the distinct values (the keys of open runs are counted by the table).
     #[inline]
     pub fn size(&self) -> usize {
-        self.service.size() + self.resource.size() + self.scope.size() + self.scope_name.size()
+        let others = self.resource_url.values_size() + self.scope_url.values_size() + self.scope_version.values_size();
+        self.service.size() + self.resource.size() + self.scope.size() + self.scope_name.size() + beyond_usual(others)
     }
 
     pub fn finish(mut self, rows: usize) -> Result<ContextArrays> {

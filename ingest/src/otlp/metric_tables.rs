@@ -1,6 +1,6 @@
 //! Columns of the five metrics tables.
 
-use super::blocks::{BlockBuilder, TableRows};
+use super::blocks::{BlockBuilder, TableRows, beyond_usual};
 use super::context::{Context, ContextCols, hex_id};
 use super::metrics::{Descriptor, MetricKind};
 use super::points::Scratch;
@@ -125,6 +125,7 @@ impl Common {
             + self.attributes.size()
             + self.name.size()
             + self.description.size()
+            + beyond_usual(self.unit.values_size())
     }
 
     /// The columns before a kind's own, and those at the end: hidden keys.
