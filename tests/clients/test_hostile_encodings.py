@@ -259,6 +259,15 @@ def span(rest):
     return request(field(2, field(1, b"1" * 16) + field(2, b"1" * 8) + rest))
 
 
+def escaped(number, length):
+    """An attribute whose text is six times as long."""
+    return field(number, field(1, b"k") + field(2, field(5, field(1, field(1, b"\1" * length)))))
+
+
+def maps_in_maps(depth, pairs):
+    return field(6, field(1) * pairs + field(1, field(2, maps_in_maps(depth - 1, pairs)))) if depth else b""
+
+
 # name: the signal, the request, whether it is refused as a whole (or else its one record)
 REQUESTS = {
     "a resource as large as a block": ("logs", lambda: request(field(2) * 5000, wide(800_000)), True),
@@ -271,6 +280,13 @@ REQUESTS = {
     "empty exemplars": ("metrics", lambda: gauge(field(1, field(5) * (7 * MIB))), False),
     "empty events": ("traces", lambda: span(field(11) * (7 * MIB)), False),
     "empty links": ("traces", lambda: span(field(13) * (7 * MIB)), False),
+    "escapes in a resource": ("logs", lambda: request(field(2), escaped(1, 22 * MIB)), False),
+    "escapes in a point": ("metrics", lambda: gauge(field(1, escaped(7, 15 * MIB))), False),
+    "escapes in exemplars": ("metrics", lambda: gauge(field(1, field(5, escaped(7, MIB)) * 14)), False),
+    "buckets of one byte": ("metrics", lambda: request(field(2, field(10, field(1, field(8, field(2, bytes(15 * MIB))))))), False),
+    "empty quantiles": ("metrics", lambda: request(field(2, field(11, field(1, field(6) * (7 * MIB))))), False),
+    "empty attributes of a resource": ("logs", lambda: request(field(2), field(1) * (11 * MIB)), False),
+    "empty pairs at each depth": ("logs", lambda: request(field(2, field(5, maps_in_maps(28, 262_000)))), False),
     "empty pairs": ("logs", lambda: request(field(2, field(5, field(6, field(1) * (7 * MIB))))), False),
 }
 

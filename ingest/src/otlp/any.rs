@@ -2,9 +2,9 @@
 //! `pcommon.Value.AsString`): strings as they are, numbers and booleans printed, bytes in base64, lists and maps as JSON
 //! with sorted keys.
 //!
-//! Invariant: depth is bounded by [`MAX_DEPTH`]; output is at most a small multiple of the input.
+//! Invariant: depth is bounded by [`MAX_DEPTH`]; the text of a list or map ends soon after it is too long for a row.
 
-use super::reject::{Fault, Reason, check_items};
+use super::reject::{Fault, Reason, check_bytes, check_items};
 use super::wire::{Raw, Walk};
 use crate::columns::AttrBuf;
 use olly_types::limits;
@@ -17,6 +17,9 @@ pub const MAX_DEPTH: usize = 64;
 /// A field of AnyValue that stands for a value which was left out because it is nested too deeply: the highest number there
 /// is, which no version of OTLP will give to anything.
 pub const TOO_DEEP: u32 = (1 << 29) - 1;
+
+/// Bytes of a string that are escaped between two looks at the size.
+const PIECE_BYTES: usize = 64 << 10;
 
 /// Appends a value's text.
 pub fn write_text(any: &[u8], out: &mut Vec<u8>) -> Result<(), Fault> {
@@ -32,8 +35,8 @@ pub fn write_text(any: &[u8], out: &mut Vec<u8>) -> Result<(), Fault> {
             2 => out.extend_from_slice(bool_text(f.varint()?)),
             3 => write_int(f.varint()? as i64, out),
             4 => write_double(f.double()?, out),
-            5 => write_list(f.bytes()?, out, 1)?,
-            6 => write_map(f.bytes()?, out, 1)?,
+            5 => write_list(f.bytes()?, out, 1, 0)?,
+            6 => write_map(f.bytes()?, out, 1, 0)?,
             7 => write_base64(f.bytes()?, out),
             TOO_DEEP => return Err(Fault::Row(Reason::NestedTooDeep)),
             _ => {}
@@ -50,6 +53,7 @@ pub fn read_attribute(kv: &[u8], out: &mut AttrBuf) -> Result<(), Fault> {
     if key.len() as u64 > limits::ATTRIBUTE_KEY_BYTES {
         return Err(Fault::Row(Reason::AttributeKeyTooLong));
     }
+    check_bytes(out.size())?;
     out.key(key);
     // The common case without a call: one string.
     let mut walk = Walk::new(value, "AnyValue");
@@ -104,7 +108,8 @@ fn write_double(f: f64, out: &mut Vec<u8>) {
     }
 }
 
-fn write_json(any: &[u8], out: &mut Vec<u8>, depth: usize) -> Result<(), Fault> {
+/// `held` are the pairs of the maps around it, which wait meanwhile.
+fn write_json(any: &[u8], out: &mut Vec<u8>, depth: usize, held: usize) -> Result<(), Fault> {
     let mut walk = Walk::new(any, "AnyValue");
     let start = out.len();
     while let Some(f) = walk.next()? {
@@ -112,7 +117,7 @@ fn write_json(any: &[u8], out: &mut Vec<u8>, depth: usize) -> Result<(), Fault> 
             out.truncate(start);
         }
         match f.number {
-            1 => write_json_string(f.bytes()?, out),
+            1 => write_json_string(f.bytes()?, out)?,
             2 => out.extend_from_slice(bool_text(f.varint()?)),
             3 => write_int(f.varint()? as i64, out),
             4 => {
@@ -125,8 +130,8 @@ fn write_json(any: &[u8], out: &mut Vec<u8>, depth: usize) -> Result<(), Fault> 
                     out.push(b'"');
                 }
             }
-            5 => write_list(f.bytes()?, out, depth + 1)?,
-            6 => write_map(f.bytes()?, out, depth + 1)?,
+            5 => write_list(f.bytes()?, out, depth + 1, held)?,
+            6 => write_map(f.bytes()?, out, depth + 1, held)?,
             7 => {
                 out.push(b'"');
                 write_base64(f.bytes()?, out);
@@ -139,10 +144,10 @@ fn write_json(any: &[u8], out: &mut Vec<u8>, depth: usize) -> Result<(), Fault> 
     if out.len() == start {
         out.extend_from_slice(b"null");
     }
-    Ok(())
+    check_bytes(out.len())
 }
 
-fn write_list(list: &[u8], out: &mut Vec<u8>, depth: usize) -> Result<(), Fault> {
+fn write_list(list: &[u8], out: &mut Vec<u8>, depth: usize, held: usize) -> Result<(), Fault> {
     if depth > MAX_DEPTH {
         return Err(Fault::Row(Reason::NestedTooDeep));
     }
@@ -154,7 +159,7 @@ fn write_list(list: &[u8], out: &mut Vec<u8>, depth: usize) -> Result<(), Fault>
             if !std::mem::take(&mut first) {
                 out.push(b',');
             }
-            write_json(f.bytes()?, out, depth)?;
+            write_json(f.bytes()?, out, depth, held)?;
         }
     }
     out.push(b']');
@@ -162,7 +167,7 @@ fn write_list(list: &[u8], out: &mut Vec<u8>, depth: usize) -> Result<(), Fault>
 }
 
 /// Keys sorted, the last of equal ones wins: what Go prints of a map.
-fn write_map(map: &[u8], out: &mut Vec<u8>, depth: usize) -> Result<(), Fault> {
+fn write_map(map: &[u8], out: &mut Vec<u8>, depth: usize, held: usize) -> Result<(), Fault> {
     if depth > MAX_DEPTH {
         return Err(Fault::Row(Reason::NestedTooDeep));
     }
@@ -170,7 +175,7 @@ fn write_map(map: &[u8], out: &mut Vec<u8>, depth: usize) -> Result<(), Fault> {
     let mut pairs = Vec::new();
     while let Some(f) = walk.next()? {
         if f.number == 1 {
-            check_items(pairs.len())?;
+            check_items(held + pairs.len())?;
             pairs.push(key_value(f.bytes()?)?);
         }
     }
@@ -184,22 +189,30 @@ fn write_map(map: &[u8], out: &mut Vec<u8>, depth: usize) -> Result<(), Fault> {
         if !std::mem::take(&mut first) {
             out.push(b',');
         }
-        write_json_string(key, out);
+        write_json_string(key, out)?;
         out.push(b':');
-        write_json(value, out, depth)?;
+        write_json(value, out, depth, held + pairs.len())?;
     }
     out.push(b'}');
     Ok(())
 }
 
 /// A JSON string as Go writes it: each byte that is not UTF-8 becomes the escape of U+FFFD.
-fn write_json_string(bytes: &[u8], out: &mut Vec<u8>) {
+fn write_json_string(bytes: &[u8], out: &mut Vec<u8>) -> Result<(), Fault> {
     out.push(b'"');
     for chunk in bytes.utf8_chunks() {
-        write_json_content(chunk.valid().as_bytes(), JsonEscapes { separators: true, ..JsonEscapes::default() }, out);
+        let mut valid = chunk.valid();
+        while !valid.is_empty() {
+            let (piece, rest) = valid.split_at(valid.floor_char_boundary(PIECE_BYTES));
+            write_json_content(piece.as_bytes(), JsonEscapes { separators: true, ..JsonEscapes::default() }, out);
+            check_bytes(out.len())?;
+            valid = rest;
+        }
         chunk.invalid().iter().for_each(|_| out.extend_from_slice(b"\\ufffd"));
+        check_bytes(out.len())?;
     }
     out.push(b'"');
+    Ok(())
 }
 
 #[cfg(test)]
@@ -235,7 +248,7 @@ mod tests {
     #[test]
     fn strings_are_escaped_as_in_go() {
         let mut out = Vec::new();
-        write_json_string(b"\xe2\x80\xa8\xc3\xa4<\x01\xe2\x82", &mut out);
+        write_json_string(b"\xe2\x80\xa8\xc3\xa4<\x01\xe2\x82", &mut out).unwrap();
         assert_eq!(String::from_utf8_lossy(&out), r#""\u2028ä<\u0001\ufffd\ufffd""#);
     }
 

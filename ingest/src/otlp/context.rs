@@ -2,7 +2,7 @@
 
 use super::any::read_attribute;
 use super::blocks::beyond_usual;
-use super::reject::{Fault, Reason};
+use super::reject::{Fault, Reason, check_bytes};
 use super::wire::{Field, Malformed, Walk};
 use crate::columns::{AttrBuf, DictCol, InternedMaps};
 use arrow::array::ArrayRef;
@@ -122,6 +122,7 @@ impl Context {
                 _ => {}
             }
         }
+        row_fault(check_bytes(self.resource.size()), &mut fault)?;
         if fault.is_some() {
             self.resource.clear();
         }
@@ -161,6 +162,7 @@ impl Context {
                 _ => {}
             }
         }
+        row_fault(check_bytes(self.scope.size()), &mut fault)?;
         if fault.is_some() {
             self.scope.clear();
         }

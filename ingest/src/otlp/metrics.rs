@@ -137,7 +137,11 @@ impl Decoder<'_, '_> {
     fn point(&mut self, context: &Context, descriptor: &Descriptor<'_>, f: &Field<'_>) -> Result<(), Malformed> {
         let bytes = f.bytes()?;
         let read = self.read(context, descriptor.kind, bytes);
-        let Some((start, time)) = settle(read, &mut self.splitter.done.rejections)? else { return Ok(()) };
+        let Some((start, time)) = settle(read, &mut self.splitter.done.rejections)? else {
+            // No block accounts for what its buffers have grown to, and the next point may fill others.
+            self.scratch = Scratch::default();
+            return Ok(());
+        };
         let time = if time == 0 { self.frame.now } else { time };
         let taken = self.splitter.judge(self.frame, time);
         let scratch = &mut self.scratch;

@@ -3,8 +3,8 @@
 use super::any::read_attribute;
 use super::context::{id_bytes, nanos};
 use super::metrics::MetricKind;
-use super::reject::{Fault, Reason, check_items};
-use super::wire::{Field, Malformed, Walk};
+use super::reject::{Fault, Reason, check_bytes, check_items};
+use super::wire::{Field, Walk};
 use crate::columns::AttrBuf;
 
 /// An exemplar; its attributes are beside it.
@@ -41,6 +41,8 @@ pub struct Scratch {
     exemplar_attributes: Vec<AttrBuf>,
     /// How many of `exemplars` belong to this point.
     used: usize,
+    /// Of their attributes.
+    exemplar_bytes: usize,
     start: u64,
     time: u64,
 }
@@ -53,9 +55,20 @@ impl Scratch {
         self.used > 0
     }
 
+    /// Bytes of the point's attributes and lists.
+    fn size(&self, kind: MetricKind) -> usize {
+        let numbers = match kind {
+            // Their lists are those of an earlier point.
+            MetricKind::Gauge | MetricKind::Sum => 0,
+            _ => self.bucket_counts.len() + self.bounds.len() + self.negative_counts.len() + 2 * self.quantiles.len(),
+        };
+        self.attributes.size() + self.exemplar_bytes + 8 * numbers
+    }
+
     fn clear(&mut self, kind: MetricKind) {
         self.attributes.clear();
         self.used = 0;
+        self.exemplar_bytes = 0;
         self.flags = 0;
         self.value = 0.0;
         self.start = 0;
@@ -96,7 +109,7 @@ pub fn read(kind: MetricKind, bytes: &[u8], scratch: &mut Scratch) -> Result<(u6
     }
     match fault {
         Some(reason) => Err(Fault::Row(reason)),
-        None => Ok((scratch.start, scratch.time)),
+        None => check_bytes(scratch.size(kind)).map(|()| (scratch.start, scratch.time)),
     }
 }
 
@@ -153,12 +166,17 @@ fn exponential_field(f: &Field<'_>, s: &mut Scratch) -> Result<(), Fault> {
     Ok(())
 }
 
-fn read_buckets(f: &Field<'_>, offset: &mut i32, counts: &mut Vec<u64>) -> Result<(), Malformed> {
+fn read_buckets(f: &Field<'_>, offset: &mut i32, counts: &mut Vec<u64>) -> Result<(), Fault> {
     let mut walk = Walk::new(f.bytes()?, "Buckets");
     while let Some(f) = walk.next()? {
         match f.number {
             1 => *offset = f.sint32()?,
-            2 => f.varints(|n| counts.push(n))?,
+            // One too many is enough to have the point refused.
+            2 => f.varints(|n| {
+                if check_bytes(8 * counts.len()).is_ok() {
+                    counts.push(n);
+                }
+            })?,
             _ => {}
         }
     }
@@ -181,6 +199,7 @@ fn summary_field(f: &Field<'_>, s: &mut Scratch) -> Result<(), Fault> {
                     _ => {}
                 }
             }
+            check_bytes(16 * s.quantiles.len())?;
             s.quantiles.push(quantile);
             s.quantile_values.push(value);
         }
@@ -194,6 +213,7 @@ fn summary_field(f: &Field<'_>, s: &mut Scratch) -> Result<(), Fault> {
 fn read_exemplar(bytes: &[u8], s: &mut Scratch) -> Result<(), Fault> {
     let i = s.used;
     check_items(i)?;
+    check_bytes(s.exemplar_bytes)?;
     if s.exemplars.len() <= i {
         s.exemplars.resize_with(i + 1, Exemplar::default);
         s.exemplar_attributes.resize_with(i + 1, AttrBuf::default);
@@ -230,6 +250,7 @@ fn read_exemplar(bytes: &[u8], s: &mut Scratch) -> Result<(), Fault> {
             other => other?,
         }
     }
+    s.exemplar_bytes += attributes.size();
     fault
 }
 

@@ -3,7 +3,7 @@
 use super::any::read_attribute;
 use super::blocks::{BlockBuilder, BlocksMemory, Decoded, Frame, Splitter, TableRows};
 use super::context::{Context, ContextCols, Levels, each_item, hex_id, id_bytes, nanos};
-use super::reject::{Fault, Reason, check_items};
+use super::reject::{Fault, Reason, check_bytes, check_items};
 use super::wire::Walk;
 use super::{DecodeError, settle};
 use crate::columns::{AttrBuf, BinaryCol, DictCol, MapCol, NestedMaps, PrimitiveLists, TextLists, primitive};
@@ -76,6 +76,8 @@ struct Scratch<'a> {
     event_attributes: Vec<AttrBuf>,
     links: Vec<Link<'a>>,
     link_attributes: Vec<AttrBuf>,
+    /// Of the attributes of the events and links so far.
+    nested_bytes: usize,
     hex: Vec<u8>,
 }
 
@@ -91,6 +93,8 @@ pub fn decode(body: &[u8], frame: &Frame, room: BlocksMemory<'_>) -> Result<Deco
             return Ok(());
         }
         let Some(record) = settle(read(context, bytes, &mut scratch), &mut splitter.done.rejections)? else {
+            // No block accounts for what its buffers have grown to, and the next record may fill others.
+            scratch = Scratch::default();
             return Ok(());
         };
         let time = if record.start == 0 { frame.now } else { record.start };
@@ -114,6 +118,7 @@ fn read<'a>(context: &Context, bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Re
     scratch.attributes.clear();
     scratch.events.clear();
     scratch.links.clear();
+    scratch.nested_bytes = 0;
     let mut fault = context.fault;
     limits::seen::ROW_BYTES.note(bytes.len() as u64);
     if bytes.len() as u64 > limits::ROW_BYTES {
@@ -161,9 +166,7 @@ fn read<'a>(context: &Context, bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Re
         }
     }
     // As texts, bytes and lists take more than on the wire.
-    let of_events = scratch.event_attributes.iter().take(scratch.events.len());
-    let of_links = scratch.link_attributes.iter().take(scratch.links.len());
-    let stored: usize = of_events.chain(of_links).chain([&scratch.attributes]).map(AttrBuf::size).sum();
+    let stored = scratch.nested_bytes + scratch.attributes.size();
     match fault.or((stored as u64 > limits::ROW_BYTES).then_some(Reason::RowTooLarge)) {
         Some(reason) => Err(Fault::Row(reason)),
         None => Ok(record),
@@ -182,6 +185,7 @@ fn buffer(pool: &mut Vec<AttrBuf>, i: usize) -> Option<&mut AttrBuf> {
 
 fn read_event<'a>(bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Result<(), Fault> {
     check_items(scratch.events.len())?;
+    check_bytes(scratch.nested_bytes)?;
     let mut event = Event::default();
     let Some(attributes) = buffer(&mut scratch.event_attributes, scratch.events.len()) else { return Ok(()) };
     let mut fault = Ok(());
@@ -201,12 +205,14 @@ fn read_event<'a>(bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Result<(), Faul
             other => other?,
         }
     }
+    scratch.nested_bytes += attributes.size();
     scratch.events.push(event);
     fault
 }
 
 fn read_link<'a>(bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Result<(), Fault> {
     check_items(scratch.links.len())?;
+    check_bytes(scratch.nested_bytes)?;
     let mut link = Link::default();
     let Some(attributes) = buffer(&mut scratch.link_attributes, scratch.links.len()) else { return Ok(()) };
     let mut fault = Ok(());
@@ -227,6 +233,7 @@ fn read_link<'a>(bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Result<(), Fault
             other => other?,
         }
     }
+    scratch.nested_bytes += attributes.size();
     scratch.links.push(link);
     fault
 }
