@@ -3,6 +3,7 @@ import io
 import json
 import random
 import struct
+import time
 from concurrent.futures import ThreadPoolExecutor
 
 import numpy
@@ -12,9 +13,9 @@ import pytest
 
 from lib.holds import with_processors
 from lib.server import QueryError, Server
-from test_hostile import BUDGET_MIB, PEAK_MIB
+from test_hostile import BUDGET_MIB, GRACE, PEAK_MIB
 
-TAKEN, DAMAGED, TOO_LARGE, NO_MEMORY = None, 117, 131, 241
+TAKEN, DAMAGED, TOO_LARGE, TIMEOUT, NO_MEMORY = None, 117, 131, 159, 241
 FRAMES = {"zstd": b"\x28\xb5\x2f\xfd", "lz4": b"\x04\x22\x4d\x18"}
 
 
@@ -147,6 +148,8 @@ BODIES = {
         + LEAF * 10_000 + b"\x16\x00\x19\x0c\x00"), {DAMAGED}),
     "a long symbol": ("String", "Avro", lambda: avro({"a": symbols("x" * 500_000)}, 2000, bytes(2000)), {TAKEN}),
     "a long symbol behind short ones": ("String", "Avro", lambda: avro({"a": symbols("s", "x" * 4_000_000)}, 556, bytes(300) + b"\x02" * 256), {TAKEN}),
+    "an array of a long symbol": (TEXTS, "Avro", lambda: avro(
+        {"a": {"type": "array", "items": symbols("x" * 20_000)}}, 1, long(9000) + bytes(9001)), {NO_MEMORY}),
     "records of nulls": ("UInt64", "Avro", lambda: avro(
         {"z": {"type": "array", "items": NULLS}, "a": "long"}, 1, long(1000) * 100_000 + b"\x00\x02"), {DAMAGED}),
 }
@@ -246,3 +249,37 @@ def test_values_outside_of_an_insert_ask_for_memory(shared, start, item):
     assert shared.query(count(100)) == "1\n"
     assert ending(shared, count(12_000)) == NO_MEMORY
     assert shared.peak_mib() <= PEAK_MIB
+
+
+def test_blocks_of_avro_ask_for_memory_while_they_are_unpacked(shared):
+    shared.query("CREATE OR REPLACE TABLE t (a UInt8) ENGINE = Null")
+    body = avro({"a": "long"}, 1, pa.compress(bytes(63 << 20), "zstd", asbytes=True))
+    body = body.replace(b"Obj\x01" + long(1), b"Obj\x01" + long(2) + sized(b"avro.codec") + sized(b"zstandard"))
+    assert ending(shared, "INSERT INTO t FORMAT Avro", body) is TAKEN
+    with ThreadPoolExecutor(16) as pool:
+        assert set(pool.map(lambda _: ending(shared, "INSERT INTO t FORMAT Avro", body), range(16))) <= {TAKEN, NO_MEMORY}
+    assert shared.peak_mib() <= PEAK_MIB
+
+
+@pytest.mark.parametrize("width", [3, 100])
+def test_fields_of_avro_find_their_elements_in_any_order(shared, width):
+    shared.query(f"CREATE OR REPLACE TABLE h (a Tuple({', '.join(f'f{i} Int64' for i in range(width))})) ENGINE = Memory")
+    order = range(width)[::-1]
+    record = {"type": "record", "name": "p", "fields": [{"name": f"f{i}", "type": "long"} for i in order]}
+    shared.query("INSERT INTO h FORMAT Avro", body=avro({"a": record}, 1, b"".join(map(long, order))))
+    assert shared.query("SELECT a FROM h") == f"({','.join(map(str, range(width)))})\n"
+
+
+# format: a body that takes little memory, and long to read
+SLOW = {
+    "Avro": lambda: avro({"b": symbols("0" * 1_000_000)}, 20_000, bytes(20_000)),
+}
+
+
+@pytest.mark.parametrize("form", SLOW)
+def test_a_block_ends_at_the_deadline(shared, form):
+    shared.query("CREATE OR REPLACE TABLE t (b UInt8) ENGINE = Null")
+    body, began = SLOW[form](), time.monotonic()
+    with pytest.raises(QueryError) as ended:
+        shared.query(f"INSERT INTO t FORMAT {form}", body=body, max_execution_time=1)
+    assert ended.value.code == TIMEOUT and time.monotonic() - began < 1 + 2 * GRACE

@@ -10,12 +10,14 @@ use super::days::HeldDays;
 use super::read::Rows;
 use super::text_read::named_by;
 use crate::block::Given;
-use crate::input::{Input, Slice, at_end, read_array, read_varint, read_vec};
+use crate::input::{BlockMemory, Input, Slice, asked_for, at_end, read_array, read_varint, read_vec};
 use arrow::datatypes::i256;
 use olly_query::time::Offsets;
+use olly_types::budget::Reservation;
 use olly_types::text::{ColumnBuilder, Cursor, Room, Zone, parse_text};
 use olly_types::varint::{take_varint, unzigzag};
 use olly_types::{Code, Error, Result, Type};
+use std::collections::HashMap;
 use std::io::Read;
 
 /// Largest block of a file.
@@ -25,6 +27,10 @@ const MAX_HEAD: usize = 16 << 20;
 /// Values of a block that may be skipped: so many, and [`SKIPS_A_BYTE`] for each of its bytes. Nulls and records take none.
 const SKIPS: usize = 1 << 20;
 const SKIPS_A_BYTE: usize = 16;
+/// What a buffer takes for each of its bytes: it doubles, and those that it has outgrown stay with the process for a while.
+const GROWING: usize = 3;
+/// Most elements of a tuple among which a field is sought one by one.
+const FEW_ELEMENTS: usize = 32;
 
 /// What the head of a file says.
 struct Head {
@@ -50,6 +56,30 @@ struct Rest {
     from: usize,
     rows: i64,
     skips: usize,
+}
+
+/// The symbols of enums that a block has read: a byte of data may stand for megabytes.
+struct Symbols<'a> {
+    room: BlockMemory<'a>,
+    /// Bytes since room was last asked for, and those of them that stay as texts.
+    read: usize,
+    kept: usize,
+}
+
+impl Symbols<'_> {
+    /// Before one is read as a value of `ty`. Errors: 241 without room, and those of a query that must end.
+    fn count(&mut self, bytes: usize, ty: &Type) -> Result<()> {
+        self.read += bytes + 1;
+        if matches!(ty, Type::String | Type::Array(_) | Type::Tuple(_) | Type::Map(..)) {
+            self.kept += bytes;
+        }
+        // To ask is to read the clock, which takes longer than a short symbol.
+        if self.read < 64 << 10 {
+            return Ok(());
+        }
+        self.read = 0;
+        self.room.take(GROWING * std::mem::take(&mut self.kept))
+    }
 }
 
 async fn sized(input: &mut dyn Input, most: usize) -> Result<Vec<u8>> {
@@ -168,16 +198,20 @@ impl AvroReader {
             self.rest = block(input, head).await?;
         }
         let Rest { values, from, rows, skips } = &mut self.rest;
-        input.keep(values.len())?;
         self.rows.within(Room::new(input.memory()));
+        let mut symbols = Symbols { room: BlockMemory::new(input), read: 0, kept: 0 };
+        symbols.room.take(values.len())?;
         let mut c = Cursor::whole(values.get(*from..).unwrap_or_default());
         while *rows > 0 && !self.rows.full() {
             for (((name, schema), place), parts) in head.fields.iter().zip(&head.places).zip(&head.parts) {
                 // Where it has its value, this is another case of a name that was there.
                 match place.filter(|at| !self.rows.has(*at)) {
-                    Some(at) => field(&mut c, schema, &mut self.rows, at).map_err(|e| named_by(e, name))?,
+                    Some(at) => {
+                        field(&mut c, schema, &mut self.rows, at, &mut symbols).map_err(|e| named_by(e, name))?
+                    }
                     None if parts.is_empty() => skip(&mut c, schema, 0, skips)?,
-                    None => spread(&mut c, schema, &mut self.rows, parts, skips).map_err(|e| named_by(e, name))?,
+                    None => spread(&mut c, schema, &mut self.rows, parts, skips, &mut symbols)
+                        .map_err(|e| named_by(e, name))?,
                 }
             }
             if c.position() == 0 {
@@ -201,17 +235,17 @@ async fn block(input: &mut dyn Input, head: &Head) -> Result<Rest> {
     if read_array::<16>(input).await? != head.mark {
         return Err(bad("Sync mark does not match"));
     }
-    let values = unpack(head.codec, packed)?;
+    let values = unpack(head.codec, packed, input.memory())?;
     Ok(Rest { from: 0, rows, skips: SKIPS + SKIPS_A_BYTE * values.len(), values })
 }
 
 /// A column's value in a row, or the NULL that stands for its default.
-fn field(c: &mut Cursor<'_>, schema: &Schema, rows: &mut Rows, at: usize) -> Result<()> {
+fn field(c: &mut Cursor<'_>, schema: &Schema, rows: &mut Rows, at: usize, symbols: &mut Symbols<'_>) -> Result<()> {
     let schema = if let Schema::Union(options) = schema { chosen(c, options)? } else { schema };
     if matches!(schema, Schema::Null) && rows.takes_null_as_default(at) {
         return Ok(());
     }
-    rows.read(at, |ty, o, out| read(c, schema, ty, o, out, 0))
+    rows.read(at, |ty, o, out| read(c, schema, ty, o, out, 0, symbols))
 }
 
 /// The fields of a record, or of the records of an array.
@@ -227,18 +261,19 @@ fn spread(
     rows: &mut Rows,
     parts: &[Option<usize>],
     skips: &mut usize,
+    symbols: &mut Symbols<'_>,
 ) -> Result<()> {
     let is_listed = matches!(schema, Schema::Array(_));
     let mut record = |c: &mut Cursor<'_>| -> Result<()> {
         for ((name, member), place) in members(schema).iter().zip(parts) {
             match *place {
                 Some(at) if is_listed => rows.read(at, |ty, o, out| match ty.base() {
-                    Type::Array(item) => read(c, member, item, o, out.next_item()?, 1),
+                    Type::Array(item) => read(c, member, item, o, out.next_item()?, 1, symbols),
                     _ => {
                         Err(Error::new(Code::IllegalColumn, format!("Type {ty} is no array for the values of {name}")))
                     }
                 })?,
-                Some(at) => field(c, member, rows, at)?,
+                Some(at) => field(c, member, rows, at, symbols)?,
                 None => skip(c, member, 1, skips)?,
             }
         }
@@ -251,11 +286,22 @@ fn spread(
     parts.iter().flatten().try_for_each(|at| rows.builder(*at)?.close_list())
 }
 
-fn unpack(codec: Codec, packed: Vec<u8>) -> Result<Vec<u8>> {
-    let bounded = |from: &mut dyn Read| {
+/// Has of `memory` what it takes meanwhile.
+fn unpack(codec: Codec, packed: Vec<u8>, mut memory: Option<Reservation>) -> Result<Vec<u8>> {
+    let mut ask = |bytes: usize| memory.iter_mut().try_for_each(|held| held.resize(asked_for(bytes) as u64));
+    let mut bounded = |from: &mut dyn Read| -> Result<Vec<u8>> {
         let mut out = Vec::new();
-        from.take(MAX_BLOCK as u64 + 1).read_to_end(&mut out).map_err(bad)?;
-        if out.len() > MAX_BLOCK { Err(bad("a block is too large")) } else { Ok(out) }
+        loop {
+            let step = out.len().clamp(32 << 10, 1 << 20);
+            ask(GROWING * (out.len() + step))?;
+            let read = Read::take(&mut *from, step as u64).read_to_end(&mut out).map_err(bad)?;
+            if out.len() > MAX_BLOCK {
+                return Err(bad("a block is too large"));
+            }
+            if read < step {
+                return Ok(out);
+            }
+        }
     };
     match codec {
         Codec::Null => Ok(packed),
@@ -263,9 +309,11 @@ fn unpack(codec: Codec, packed: Vec<u8>) -> Result<Vec<u8>> {
         Codec::Zstd => bounded(&mut zstd::Decoder::new(&*packed).map_err(bad)?),
         Codec::Snappy => {
             let (body, told) = packed.split_last_chunk::<4>().ok_or_else(|| bad("a block has no checksum"))?;
-            if snap::raw::decompress_len(body).map_err(bad)? > MAX_BLOCK {
+            let length = snap::raw::decompress_len(body).map_err(bad)?;
+            if length > MAX_BLOCK {
                 return Err(bad("a block is too large"));
             }
+            ask(length)?;
             let values = snap::raw::Decoder::new().decompress_vec(body).map_err(bad)?;
             if crc32(&values) != u32::from_be_bytes(*told) {
                 return Err(bad("Checksum did not match for Snappy compression"));
@@ -393,6 +441,7 @@ fn read(
     o: &FormatOptions,
     out: &mut ColumnBuilder,
     depth: usize,
+    symbols: &mut Symbols<'_>,
 ) -> Result<()> {
     if depth > 200 {
         return Err(bad("values are nested too deeply"));
@@ -406,7 +455,7 @@ fn read(
     match (schema, inner) {
         (Schema::Union(options), _) => {
             let schema = chosen(c, options)?;
-            read(c, schema, ty, o, out, depth + 1)
+            read(c, schema, ty, o, out, depth + 1, symbols)
         }
         (Schema::Null, _) if ty.is_nullable() => {
             out.append_null();
@@ -446,9 +495,10 @@ fn read(
                 _ => Err(misfit()),
             }
         }
-        (Schema::Enum(symbols), _) => {
+        (Schema::Enum(all), _) => {
             let at = usize::try_from(long(c)?).map_err(|_| misfit())?;
-            let symbol = symbols.get(at).ok_or_else(misfit)?;
+            let symbol = all.get(at).ok_or_else(misfit)?;
+            symbols.count(symbol.len(), inner)?;
             parse_text(symbol.as_bytes(), ty, &o.text, out)
         }
         (Schema::Fixed(n), Type::String | Type::FixedString(_) | Type::Ipv6) => out.append_bytes(take(c, *n)?),
@@ -459,14 +509,14 @@ fn read(
         }
         (Schema::Bytes | Schema::Uuid, _) => parse_text(bytes(c)?, ty, &o.text, out),
         (Schema::Array(schema), Type::Array(t)) => {
-            items(c, |c| read(c, schema, t, o, out.next_item()?, depth + 1))?;
+            items(c, |c| read(c, schema, t, o, out.next_item()?, depth + 1, symbols))?;
             out.close_list()
         }
         (Schema::Map(schema), Type::Map(k, v)) => {
             items(c, |c| {
                 let (keys, values) = out.next_entry()?;
                 parse_text(bytes(c)?, k, &o.text, keys)?;
-                read(c, schema, v, o, values, depth + 1)
+                read(c, schema, v, o, values, depth + 1, symbols)
             })?;
             out.close_list()
         }
@@ -476,8 +526,8 @@ fn read(
             let [(_, key), (_, value)] = pair.as_slice() else { return Err(misfit()) };
             items(c, |c| {
                 let (keys, values) = out.next_entry()?;
-                read(c, key, k, o, keys, depth + 1)?;
-                read(c, value, v, o, values, depth + 1)
+                read(c, key, k, o, keys, depth + 1, symbols)?;
+                read(c, value, v, o, values, depth + 1, symbols)
             })?;
             out.close_list()
         }
@@ -490,17 +540,23 @@ fn read(
             let parts = out.parts()?;
             // Each array looks at its own size alone, and the symbols of an enum make much of a byte.
             let mut made = 0;
-            for (name, schema) in fields {
+            let mut places: Option<HashMap<&str, usize>> = None;
+            let named = || elements.iter().enumerate().filter_map(|(at, (own, _))| Some((own.as_deref()?, at)));
+            for ((name, schema), (place, (own, _))) in fields.iter().zip(elements.iter().enumerate()) {
                 // Elements without names are called by their places.
                 let by_place = || name.parse::<usize>().ok()?.checked_sub(1);
                 let at = match elements.first() {
                     Some((None, _)) => by_place(),
-                    _ => elements.iter().position(|(own, _)| own.as_deref() == Some(name.as_str())),
+                    _ if own.as_deref() == Some(name.as_str()) => Some(place),
+                    _ if elements.len() <= FEW_ELEMENTS => {
+                        named().find(|(own, _)| *own == name.as_str()).map(|(_, at)| at)
+                    }
+                    _ => places.get_or_insert_with(|| named().collect()).get(name.as_str()).copied(),
                 };
                 match at.and_then(|at| elements.get(at).zip(parts.get_mut(at))) {
                     Some(((_, t), part)) if part.len() == rows => {
                         let before = part.memory();
-                        read(c, schema, t, o, part, depth + 1)?;
+                        read(c, schema, t, o, part, depth + 1, symbols)?;
                         made += part.memory().saturating_sub(before);
                         if made > ColumnBuilder::ROW_MEMORY {
                             let text =
