@@ -15,7 +15,7 @@ from lib.holds import with_processors
 from lib.server import QueryError, Server
 from test_hostile import BUDGET_MIB, GRACE, PEAK_MIB
 
-TAKEN, DAMAGED, TOO_LARGE, TIMEOUT, NO_MEMORY = None, 117, 131, 159, 241
+TAKEN, MISSING, DAMAGED, TOO_LARGE, TIMEOUT, NO_MEMORY = None, 48, 117, 131, 159, 241
 FRAMES = {"zstd": b"\x28\xb5\x2f\xfd", "lz4": b"\x04\x22\x4d\x18"}
 
 
@@ -108,6 +108,52 @@ def symbols(*all_of_them):
     return {"type": "enum", "name": "e", "symbols": all_of_them}
 
 
+def messages(*batches):
+    """Of a stream whose batches have a row of `a` and of columns with these dictionaries."""
+    key, out = pa.array([0], pa.int32()), io.BytesIO()
+    tables = [pa.table({"a": [1], **{f"z{i}": pa.DictionaryArray.from_arrays(key, values) for i, values in enumerate(batch)}}) for batch in batches]
+    with pa.ipc.new_stream(out, tables[0].schema, options=pa.ipc.IpcWriteOptions(emit_dictionary_deltas=True)) as writer:
+        for table in tables:
+            writer.write_table(table)
+    return [message.serialize().to_pybytes() for message in pa.ipc.MessageReader.open_stream(out.getvalue())]
+
+
+def hollow_deltas():
+    """Billions of structs without fields, then a NULL."""
+    def structs(*values):
+        return [pa.array(values, pa.struct([]))]
+
+    schema, first, batch, more, _ = messages(structs({}), structs(*[{}] * 7778))
+    more = more.replace(struct.pack("<q", 7777), struct.pack("<q", 100_000_000))
+    return schema + first + more * 80 + messages(structs({}), structs({}, None))[3] + batch
+
+
+def overlapping_delta(n):
+    lists = pa.ListViewArray.from_arrays(pa.array([0] * n, pa.int32()), pa.array([n] * n, pa.int32()), zeros(n))
+    union = pa.UnionArray.from_sparse(pa.array([0] * n, pa.int8()), [lists])
+    return b"".join(messages([union.slice(0, 1)], [union]))
+
+
+def one_dictionary(columns, buffers):
+    """All columns name the dictionary of the first."""
+    many = pa.Array.from_buffers(pa.binary_view(), 1, [None, pa.py_buffer(bytes(16))] + [pa.py_buffer(b"")] * buffers)
+    schema, first, *_, batch = messages([many] + [pa.array([b""], pa.binary_view())] * columns)
+    schema = bytearray(schema)
+
+    def follow(at):
+        return at + struct.unpack_from("<I", schema, at)[0]
+
+    def slot(at, number):
+        """Where a field stands of the table of FlatBuffers that `at` points to."""
+        table = follow(at)
+        return table + struct.unpack_from("<H", schema, table - struct.unpack_from("<i", schema, table)[0] + 4 + 2 * number)[0]
+
+    fields = follow(slot(slot(8, 2), 1)) + 4
+    for i in range(2, columns + 2):
+        struct.pack_into("<q", schema, slot(slot(fields + 4 * i, 4), 0), 0)
+    return bytes(schema) + first + batch
+
+
 NULLS = {"type": "record", "name": "n", "fields": [{"name": f"f{i}", "type": "null"} for i in range(10_000)]}
 TEXTS = "Array(String)"
 
@@ -150,6 +196,11 @@ BODIES = {
     "a long symbol behind short ones": ("String", "Avro", lambda: avro({"a": symbols("s", "x" * 4_000_000)}, 556, bytes(300) + b"\x02" * 256), {TAKEN}),
     "an array of a long symbol": (TEXTS, "Avro", lambda: avro(
         {"a": {"type": "array", "items": symbols("x" * 20_000)}}, 1, long(9000) + bytes(9001)), {NO_MEMORY}),
+    "deltas without bytes": ("UInt8", "ArrowStream", hollow_deltas, {NO_MEMORY}),
+    "a delta of lists in each other": ("UInt8", "ArrowStream", lambda: overlapping_delta(12_000), {MISSING}),
+    "one dictionary of many buffers in many columns": ("UInt8", "ArrowStream", lambda: one_dictionary(300, 100_000), {NO_MEMORY}),
+    "one dictionary in a few columns": ("UInt8", "ArrowStream", lambda: one_dictionary(3, 3), {TAKEN}),
+    "times that get wider": ("DateTime", "ArrowStream", lambda: ipc(pa.array(numpy.zeros(52_000_000, "i4")).view(pa.time32("s"))), {NO_MEMORY}),
     "records of nulls": ("UInt64", "Avro", lambda: avro(
         {"z": {"type": "array", "items": NULLS}, "a": "long"}, 1, long(1000) * 100_000 + b"\x00\x02"), {DAMAGED}),
 }

@@ -251,8 +251,7 @@ impl<'a> Import<'a> {
         let Some(width) = width.filter(|width| views.iter().flatten().all(|text| text.len() == *width)) else {
             return Ok((optional(Type::String, texts.null_count() > 0), texts));
         };
-        // Once here, and once in the order of the carrier.
-        self.reserve(views.len(), 2 * width)?;
+        self.reserve(views.len(), width)?;
         let fixed = FixedSizeBinaryArray::try_from_sparse_iter_with_size(views.iter(), width as i32).map_err(bad)?;
         self.scalar(&(Arc::new(fixed) as ArrayRef), field, wanted)
     }
@@ -278,7 +277,10 @@ impl<'a> Import<'a> {
             DataType::Int16 => plain(Type::Int16, Arc::clone(array)),
             DataType::Int32 => plain(Type::Int32, Arc::clone(array)),
             DataType::Int64 => plain(Type::Int64, Arc::clone(array)),
-            DataType::Float16 => plain(Type::Float32, cast(&DataType::Float32)?),
+            DataType::Float16 => {
+                self.reserve(array.len(), 4)?;
+                plain(Type::Float32, cast(&DataType::Float32)?)
+            }
             DataType::Float32 => plain(Type::Float32, Arc::clone(array)),
             DataType::Float64 => plain(Type::Float64, Arc::clone(array)),
             // Many views may show the same bytes: those are not copied.
@@ -294,6 +296,7 @@ impl<'a> Import<'a> {
                 self.binary(cast(&DataType::BinaryView)?, field, wanted)
             }
             DataType::FixedSizeBinary(16) if mark == Some(UUID) || wanted == Some(&Type::Uuid) => {
+                self.reserve(array.len(), 16)?;
                 let a = array.as_fixed_size_binary();
                 let carrier = (0..a.len()).map(|i| {
                     let bytes: u128 = <[u8; 16]>::try_from(a.value(i)).map_or(0, u128::from_be_bytes);
@@ -310,6 +313,7 @@ impl<'a> Import<'a> {
                     && w.bytes() == *n as usize =>
             {
                 let a = array.as_fixed_size_binary();
+                self.reserve(a.len(), w.bytes())?;
                 let mut bytes = Vec::with_capacity(a.len() * w.bytes());
                 (0..a.len()).for_each(|i| bytes.extend_from_slice(a.value(i)));
                 w.from_wire(&mut bytes);
@@ -332,6 +336,7 @@ impl<'a> Import<'a> {
                 plain(ty.clone(), with_nulls(coerce(&days, &Type::Date32, &zoned)?, &days)?)
             }
             DataType::Date64 => {
+                self.reserve(array.len(), 8 + 4)?;
                 let seconds = cast(&DataType::Int64)?.as_primitive::<Int64Type>().unary::<_, Int64Type>(|ms| ms / 1000);
                 // A DateTime, as in ClickHouse; but a column that holds other days is not to get them wrapped.
                 match wanted {
@@ -345,6 +350,9 @@ impl<'a> Import<'a> {
                 plain(ty, ticks)
             }
             DataType::Time32(unit) | DataType::Time64(unit) => {
+                if matches!(array.data_type(), DataType::Time32(_)) {
+                    self.reserve(array.len(), 8)?;
+                }
                 let of_day = Type::DateTime64(digits_of(unit), Some("UTC".into()));
                 plain(
                     if mark == Some(TIME) || matches!(wanted, Some(Type::DateTime(_) | Type::DateTime64(..))) {
@@ -366,6 +374,9 @@ impl<'a> Import<'a> {
             }
             DataType::Decimal32(p, s) | DataType::Decimal64(p, s) | DataType::Decimal128(p, s) if *s >= 0 => {
                 let ty = Type::Decimal((*p).clamp(1, 38), *s as u8);
+                if ty.carrier() != *array.data_type() {
+                    self.reserve(array.len(), ty.carrier().primitive_width().unwrap_or(16))?;
+                }
                 let carrier = match (array.data_type(), ty.carrier()) {
                     (DataType::Decimal128(..), DataType::Decimal32(p, s)) => {
                         narrowed::<Decimal128Type, Decimal32Type>(array, p, s)
@@ -385,6 +396,7 @@ impl<'a> Import<'a> {
                 let Type::Wide(w) = &ty else {
                     return Err(bad(format!("column {} is of an unknown type", field.name())));
                 };
+                self.reserve(array.len(), w.bytes())?;
                 let mut bytes = Vec::with_capacity(array.len() * w.bytes());
                 array.as_primitive::<Decimal256Type>().values().iter().for_each(|n| w.put(*n, &mut bytes));
                 let carrier = FixedSizeBinaryArray::try_new(w.bytes() as i32, bytes.into(), array.nulls().cloned());

@@ -6,7 +6,7 @@ use super::arrow_import::bad;
 use super::arrow_read::unpacks_beyond;
 use super::panics::guarded;
 use crate::input::BlockMemory;
-use arrow::array::{ArrayRef, RecordBatch};
+use arrow::array::{Array, ArrayData, ArrayRef, RecordBatch};
 use arrow::buffer::Buffer;
 use arrow::datatypes::{DataType, FieldRef, Schema, SchemaRef};
 use arrow_ipc::reader::{read_dictionary, read_record_batch};
@@ -17,6 +17,8 @@ use std::sync::Arc;
 
 /// Most that a message may unpack to, however much memory there is.
 const MAX_UNPACKED: usize = 4 << 30;
+/// What a field takes for each buffer of its dictionary: the library copies the list of them, and so does the import.
+const OF_A_BUFFER: usize = 3 * size_of::<Buffer>();
 
 /// A schema and its dictionaries.
 pub(super) struct Decoder {
@@ -24,25 +26,32 @@ pub(super) struct Decoder {
     dictionaries: HashMap<i64, ArrayRef>,
     /// Memory of each dictionary.
     sizes: HashMap<i64, usize>,
+    /// Fields that have a dictionary, which may be the same for all, and the most buffers that one has had.
+    coded: usize,
+    buffers: usize,
 }
 
 impl Decoder {
     pub fn new(schema: arrow_ipc::Schema<'_>) -> Result<Decoder> {
         let schema = guarded(|| Ok(arrow_ipc::convert::fb_to_schema(schema)))?;
         let fields: Vec<FieldRef> = schema.fields().iter().map(unchecked_field).collect();
-        Ok(Decoder { schema: Arc::new(Schema::new(fields)), dictionaries: HashMap::new(), sizes: HashMap::new() })
+        let schema = Arc::new(Schema::new(fields));
+        let coded =
+            schema.flattened_fields().iter().filter(|f| matches!(f.data_type(), DataType::Dictionary(..))).count();
+        Ok(Decoder { schema, dictionaries: HashMap::new(), sizes: HashMap::new(), coded, buffers: 0 })
     }
 
     /// Memory of the dictionaries.
     pub fn kept(&self) -> usize {
-        self.sizes.values().copied().fold(0, usize::saturating_add)
+        let lists = self.buffers.saturating_mul(self.coded * OF_A_BUFFER);
+        self.sizes.values().copied().fold(lists, usize::saturating_add)
     }
 
     /// The rows of a message, and the memory that they keep from being freed; None of a dictionary.
     /// `own`: what the body takes, where it is no part of a file.
     ///
     /// # Errors
-    /// 117 for damaged data, 131 and 241 for a message that unpacks to too much.
+    /// 117 for damaged data, 131 and 241 for a message that unpacks to too much, 48 for more of a dictionary whose values may overlap.
     pub fn decode(
         &mut self,
         message: Message<'_>,
@@ -62,8 +71,13 @@ impl Decoder {
         };
         let values = dictionary.data().ok_or_else(|| bad("a dictionary without values"))?;
         let (id, mut size) = (dictionary.id(), own + reserve(values, body, room)?);
+        // Values without any buffer get a mask once a NULL is added to them.
+        size += values.nodes().iter().flatten().map(|node| node.length() as usize / 8).sum::<usize>();
         let before = self.sizes.get(&id).copied().unwrap_or(0);
         if dictionary.isDelta() {
+            if self.dictionaries.get(&id).is_some_and(|values| may_overlap(&values.to_data())) {
+                return Err(Error::unsupported("a delta of a dictionary of Arrow that holds unions or views of lists"));
+            }
             // Both are copied into one.
             size = size.saturating_add(before);
             room.take(size)?;
@@ -74,8 +88,19 @@ impl Decoder {
             size = size.saturating_add(self.kept().saturating_sub(before));
         }
         self.sizes.insert(id, size);
+        self.buffers = self.buffers.max(self.dictionaries.get(&id).map_or(0, |values| buffers_of(&values.to_data())));
         Ok(None)
     }
+}
+
+fn buffers_of(data: &ArrayData) -> usize {
+    data.buffers().len() + data.child_data().iter().map(buffers_of).sum::<usize>()
+}
+
+/// Whether many values may show the same elements: a copy would have these for each.
+fn may_overlap(data: &ArrayData) -> bool {
+    matches!(data.data_type(), DataType::ListView(_) | DataType::LargeListView(_) | DataType::Union(..))
+        || data.child_data().iter().any(may_overlap)
 }
 
 /// Makes room for a batch; gives the bytes that its buffers unpack to.
