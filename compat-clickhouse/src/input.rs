@@ -34,6 +34,10 @@ pub trait Input: Send {
     fn memory(&self) -> Option<Reservation> {
         None
     }
+    /// Likewise what tells it that its query must end.
+    fn cancel(&self) -> CancelToken {
+        CancelToken::default()
+    }
 }
 
 /// What is reserved for buffers of so many bytes. Small ones need nothing: a short statement is read however full the memory is.
@@ -124,6 +128,9 @@ impl Input for Held<'_> {
     }
     fn memory(&self) -> Option<Reservation> {
         Some(self.memory.sibling())
+    }
+    fn cancel(&self) -> CancelToken {
+        self.cancel.cloned().unwrap_or_default()
     }
 }
 

@@ -154,6 +154,30 @@ def one_dictionary(columns, buffers):
     return bytes(schema) + first + batch
 
 
+def page_of(data, size, values):
+    return b"\x15\x00\x15" + long(size) + b"\x15" + long(len(data)) + b"\x2c\x15" + long(values) + b"\x15\x00\x15\x06\x15\x06\x00\x00" + data
+
+
+def of_pages(pages, codec, rows, columns=1, groups=(), leaf=b"\x15\x02\x25\x00\x18\x01a\x00"):
+    """Parquet whose columns of INT32 each have these pages."""
+    n, length = b"\x16" + long(rows), b"\x16" + long(len(pages))
+    chunks = b"".join(b"\x26\x08\x1c\x15\x02\x19\x15\x00\x19\x18\x01a\x15" + long(codec) + n + length * 2 + b"\x26" + long(4 + i * len(pages)) + b"\x00\x00"
+                      for i in range(columns))
+    schema = varint(1 + len(groups) + columns) + b"\x48\x01r\x15" + long(columns) + b"\x00" + b"".join(groups) + leaf * columns
+    return with_footer(b"\x15\x02\x19\xfc" + schema + n + b"\x19\x1c\x19\xfc" + varint(columns) + chunks + length + n + b"\x00\x00", pages * columns)
+
+
+def null_decimals(n):
+    """One array of so many."""
+    levels = b"".join(struct.pack("<I", len(runs)) + runs for runs in (b"\x02\x00" + long(n - 1) + b"\x01", long(n) + b"\x01"))
+    groups = b"\x35\x00\x18\x01a\x15\x02\x15\x06\x00", b"\x35\x04\x18\x04list\x15\x02\x00"
+    return of_pages(page_of(levels, len(levels), n), 0, 1, groups=groups, leaf=b"\x15\x02\x25\x02\x18\x01e\x25\x0a\x15\x00\x15\x12\x00")
+
+
+# Eight zeros in two blocks, under a window of 16 MiB.
+WIDE_BROTLI = bytes.fromhex("8f0180 00000000 180008 00000000 03")
+
+
 NULLS = {"type": "record", "name": "n", "fields": [{"name": f"f{i}", "type": "null"} for i in range(10_000)]}
 TEXTS = "Array(String)"
 
@@ -201,6 +225,10 @@ BODIES = {
     "one dictionary of many buffers in many columns": ("UInt8", "ArrowStream", lambda: one_dictionary(300, 100_000), {NO_MEMORY}),
     "one dictionary in a few columns": ("UInt8", "ArrowStream", lambda: one_dictionary(3, 3), {TAKEN}),
     "times that get wider": ("DateTime", "ArrowStream", lambda: ipc(pa.array(numpy.zeros(52_000_000, "i4")).view(pa.time32("s"))), {NO_MEMORY}),
+    "a few decimals": ("Array(Nullable(Decimal(9, 0)))", "Parquet", lambda: null_decimals(1000), {TAKEN}),
+    "decimals that get wider": ("Array(Nullable(Decimal(9, 0)))", "Parquet", lambda: null_decimals(30_000_000), {NO_MEMORY}),
+    "a decoder for each of many columns": ("Int32", "Parquet", lambda: of_pages(
+        page_of(pa.compress(bytes(4), "zstd", asbytes=True), 4, 1), 6, 1, 15_990), {NO_MEMORY}),
     "records of nulls": ("UInt64", "Avro", lambda: avro(
         {"z": {"type": "array", "items": NULLS}, "a": "long"}, 1, long(1000) * 100_000 + b"\x00\x02"), {DAMAGED}),
 }
@@ -324,6 +352,7 @@ def test_fields_of_avro_find_their_elements_in_any_order(shared, width):
 # format: a body that takes little memory, and long to read
 SLOW = {
     "Avro": lambda: avro({"b": symbols("0" * 1_000_000)}, 20_000, bytes(20_000)),
+    "Parquet": lambda: of_pages(page_of(WIDE_BROTLI, 8, 1) * 65_000, 4, 65_000, 4),
 }
 
 

@@ -7,7 +7,7 @@ use super::checks::crc32;
 use super::parquet_thrift::{Compact, DEPTH, FILE, Item, PAGE_HEADER};
 use olly_types::{Code, Error, Result, Type, limits};
 use parquet::arrow::ProjectionMask;
-use parquet::basic::Type as Physical;
+use parquet::basic::{Compression, ConvertedType, Type as Physical};
 use parquet::file::metadata::{ColumnChunkMetaData, ParquetMetaData};
 use parquet::schema::types::ColumnDescriptor;
 use std::ops::Range;
@@ -24,6 +24,9 @@ const PAGE: usize = 1 << 30;
 const NESTED: usize = i32::MAX as usize;
 /// Their bytes, where each is wider than any number.
 const WIDE_NESTED: usize = 256 << 20;
+/// What the decoders of a column take however small its pages are, and with a context of Zstandard (measured: 24 KiB).
+const DECODERS: usize = 8 << 10;
+const ZSTD_DECODERS: usize = 32 << 10;
 
 const MAGIC: &[u8] = b"PAR1";
 
@@ -102,6 +105,8 @@ pub(super) struct Sizes {
     pub largest: usize,
     /// Bytes of all values once they are read, roughly.
     pub values: usize,
+    /// Bytes of the decoders of one row group.
+    pub decoders: usize,
 }
 
 /// Looks at the headers of all pages of the columns that are `read`. `verify`: also at the checksums of those that have one.
@@ -116,6 +121,7 @@ pub(super) fn check_pages(
 ) -> Result<Sizes> {
     let (mut sizes, mut left) = (Sizes::default(), file.len());
     for group in metadata.row_groups() {
+        let mut decoders = 0;
         for (_, column) in group.columns().iter().enumerate().filter(|(leaf, _)| read.leaf_included(*leaf)) {
             let chunk = file.get(range_of(column, file.len())?).unwrap_or_default();
             left = left.checked_sub(chunk.len()).ok_or_else(|| bad("columns lie in each other"))?;
@@ -149,7 +155,9 @@ pub(super) fn check_pages(
                 return Err(bad(format!("arrays of {values} values of {width} bytes in one row group")));
             }
             sizes.largest = sizes.largest.max(largest);
+            decoders += if matches!(column.compression(), Compression::ZSTD(_)) { ZSTD_DECODERS } else { DECODERS };
         }
+        sizes.decoders = sizes.decoders.max(decoders);
     }
     Ok(sizes)
 }
@@ -179,9 +187,15 @@ pub(super) fn width(column: &ColumnDescriptor) -> usize {
 
 /// Bytes of an element of an array with its levels and offsets. 0 outside of arrays, where the rows of a batch bound the values.
 pub(super) fn of_nested(column: &ColumnDescriptor) -> usize {
+    // The library copies decimals into numbers of 128 or 256 bits.
+    let copy = match column.converted_type() {
+        ConvertedType::DECIMAL if column.type_precision() > 38 || fixed_width(column) > 16 => 32,
+        ConvertedType::DECIMAL => 16,
+        _ => 0,
+    };
     match column.max_rep_level() {
         ..=0 => 0,
-        depth => width(column) + 4 * depth as usize,
+        depth => width(column) + copy + 4 * depth as usize,
     }
 }
 

@@ -7,6 +7,7 @@ use super::arrow_read::unpacks_beyond;
 use super::parquet_bounds::{Header, bad, fixed_width, of_nested, range_of, width};
 use super::parquet_thrift::Compact;
 use bytes::Bytes;
+use olly_query::expr::CancelToken;
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result};
 use parking_lot::Mutex;
@@ -30,6 +31,8 @@ const EPOCH: i128 = 2_440_588;
 #[derive(Default)]
 pub(super) struct Meter {
     memory: Option<Reservation>,
+    /// A batch may have millions of pages, which take time and no memory.
+    cancel: CancelToken,
     taken: usize,
     /// Of that, the pages that were read to their end.
     passed: usize,
@@ -38,8 +41,8 @@ pub(super) struct Meter {
 }
 
 impl Meter {
-    pub fn new(memory: Option<Reservation>) -> Meter {
-        Meter { memory, ..Meter::default() }
+    pub fn new(memory: Option<Reservation>, cancel: CancelToken) -> Meter {
+        Meter { memory, cancel, ..Meter::default() }
     }
 
     pub fn taken(&self) -> usize {
@@ -158,6 +161,7 @@ impl Pages {
         }
         let bytes = page.buffer().len().saturating_add(self.decoded(&page)?);
         let mut meter = self.meter.lock();
+        meter.cancel.check()?;
         let all = meter.taken.saturating_add(bytes);
         meter.resize(all)?;
         let place = if page.is_dictionary_page() { &mut self.dictionary } else { &mut self.data };

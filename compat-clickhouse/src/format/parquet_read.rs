@@ -31,7 +31,7 @@ struct Rows {
     batches: ParquetRecordBatchReader,
     /// The columns that are read, as the file describes them: Arrow's fields, with UUIDs and times of day marked.
     fields: Vec<FieldRef>,
-    /// The file, its footer, and a page that is being unpacked.
+    /// The file, its footer, the decoders, and a page that is being unpacked.
     held: usize,
     meter: Arc<Mutex<Meter>>,
 }
@@ -60,7 +60,7 @@ impl ParquetReader {
                 }
                 let held = file.len() + check_footer(&file)?;
                 input.keep(held)?;
-                let meter = Meter::new(input.memory());
+                let meter = Meter::new(input.memory(), input.cancel());
                 let (verify, wanted) = (self.verify, &self.wanted);
                 let rows = guarded(|| open(file.into(), held, meter, verify, |name| wanted.may_need(name)))?;
                 self.rows.insert(rows)
@@ -115,7 +115,7 @@ fn open(file: Bytes, held: usize, meter: Meter, verify: bool, is_needed: impl Fn
     source.rows = rows.min(told.max(source.num_rows())).min((BYTES / of_a_row.max(1)).max(1));
     let batches =
         ParquetRecordBatchReader::try_new_with_row_groups(&levels, &source, source.rows, None).map_err(bad)?;
-    Ok(Rows { batches, fields, held: held + sizes.largest, meter: source.meter })
+    Ok(Rows { batches, fields, held: held + sizes.largest + sizes.decoders, meter: source.meter })
 }
 
 /// Texts as bytes: the library refuses those that are no UTF-8, and ClickHouse calls any String a text.
