@@ -122,10 +122,13 @@ pub(crate) fn unpacking(encoding: Encoding, mut packed: Pieces, mut filled: Rese
     let feed = Feed::new(encoding);
     let mut decoder = decoder_within(encoding, feed.clone(), FILE_WINDOW_LOG, 1 << FILE_WINDOW_LOG).map_err(bad)?;
     let head = packed.ahead(CHUNK)?;
-    let (is_empty, widest) = (head.is_empty(), declared_window(encoding, head));
+    if head.is_empty() {
+        return Ok(Box::new(|_| Ok(false)));
+    }
+    let widest = declared_window(encoding, head);
     let (mut chunk, mut unpacked) = (vec![0; CHUNK], 0usize);
     Ok(Box::new(move |out| {
-        while !is_empty {
+        loop {
             match decoder.read(&mut chunk) {
                 Ok(n) => {
                     unpacked = unpacked.saturating_add(n);
@@ -141,7 +144,6 @@ pub(crate) fn unpacking(encoding: Encoding, mut packed: Pieces, mut filled: Rese
                 Err(e) => return Err(bad(e)),
             }
         }
-        Ok(false)
     }))
 }
 
