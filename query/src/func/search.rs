@@ -288,7 +288,8 @@ fn built(pattern: &str, read: Result<String, String>, bytes: bool, any_case: boo
     }
     let mut builder = RegexBuilder::new(&read);
     builder.dot_matches_new_line(true).case_insensitive(any_case).unicode(!bytes);
-    super::re2::compiled(&mut builder).map_err(|e| bad(&e))
+    // Before its reason the library quotes the pattern, which is not as it was written.
+    super::re2::compiled(&mut builder).map_err(|e| bad(&e.to_string().rsplit("\nerror: ").next().unwrap_or_default()))
 }
 
 fn compile(pattern: &[u8]) -> Result<Regex> {

@@ -1,0 +1,90 @@
+"""`file` and `input` of more rows than their query has memory for."""
+import socket
+import urllib.parse
+
+import pytest
+
+from lib.server import QueryError
+from lib.wait import until
+from test_files import given, refused
+
+ROWS = 130_000
+WIDE = f"SELECT number AS n, repeat('x', 1000) || toString(n) AS s FROM numbers({ROWS})"
+SUMS = "count(), sum(n), countIf(s = repeat('x', 1000) || toString(n))"
+ALL = [[ROWS, ROWS * (ROWS - 1) // 2, ROWS]]
+LITTLE = {"max_memory_usage": 120_000_000}
+INPUT = "input('n UInt64, s String')"
+
+
+def lines(rows):
+    return b"".join(b"%d\t%s%d\n" % (n, b"x" * 1000, n) for n in range(rows))
+
+
+@pytest.mark.parametrize("name, fmt", [
+    ("a.gz", "CSVWithNames"), ("a.zst", "JSONEachRow"), ("a.snappy", "TSKV"), ("a.lz4", "Native"), ("a", "Parquet"), ("b", "TSVWithNames"),
+])
+def test_a_large_file_is_read_back(db, server, name, fmt):
+    path = f"{db.database}/{name}"
+    db.query(f"INSERT INTO FUNCTION file('{path}', {fmt}) {WIDE}")
+    assert db.rows(f"SELECT {SUMS}, countIf(n = _row_number) FROM file('{path}', {fmt})", **LITTLE) == [[*ALL[0], ROWS]]
+    assert db.rows(f"SELECT n FROM file('{path}') LIMIT 2", **LITTLE) == [[0], [1]]
+    (server.data / "user_files" / path).unlink()
+
+
+def test_large_files_have_their_folders_defaults_and_names(db):
+    for day in (1, 2):
+        db.query(f"INSERT INTO FUNCTION file('{db.database}/day={day}/a.jsonl.zst') {WIDE} LIMIT 20000")
+    files = f"file('{db.database}/*/a.jsonl.zst', auto, 'n UInt64, s String, twice UInt64 DEFAULT 2 * n')"
+    assert db.rows(f"SELECT day, _file, max(twice), max(_row_number) FROM {files} GROUP BY ALL ORDER BY ALL") == [
+        [day, "a.jsonl.zst", 39998, 19999] for day in (1, 2)]
+    assert db.one(f"SELECT count() FROM {files} AS a JOIN {files} AS b USING (n)") == 80000
+
+
+def test_a_wrong_row_of_a_large_file_is_found_when_it_is_read(db, server):
+    file = given(server, "late.tsv", b"1000000\n" * 3_000_000 + b"x\n")
+    assert db.one(f"SELECT n FROM {file} LIMIT 1") == 1000000
+    with pytest.raises(QueryError, match="at row 3000001.*late.tsv"):
+        db.query(f"SELECT sum(n) FROM {file}")
+
+
+@pytest.mark.parametrize("anew", [0, 1])
+def test_a_statement_reads_the_file_that_it_writes_as_it_was(db, server, anew):
+    file = given(server, f"own{anew}.tsv", b"1000000\n" * 2_200_000)
+    (server.data / "user_files" / f"link{anew}.tsv").symlink_to(f"own{anew}.tsv")
+    db.query(f"INSERT INTO FUNCTION {file} SELECT * FROM {file.replace('own', 'link')}", engine_file_truncate_on_insert=anew)
+    assert db.one(f"SELECT count() FROM {file}") == 2_200_000 * (2 - anew)
+
+
+@pytest.fixture
+def table(db):
+    db.query("CREATE OR REPLACE TABLE t (n UInt64, s String) ORDER BY n")
+
+
+def test_much_input_is_stored(db, table):
+    db.query(f"INSERT INTO t SELECT * FROM {INPUT} FORMAT TSV", lines(ROWS), **LITTLE)
+    assert db.rows(f"SELECT {SUMS} FROM t") == ALL
+
+
+@pytest.mark.parametrize("query, stored", [
+    (f"SELECT * FROM {INPUT} LIMIT 3", 3), (f"SELECT * FROM {INPUT} WHERE 0", 0), (f"SELECT count(), '' FROM {INPUT}", 1),
+])
+def test_a_query_may_give_little_of_much_input(db, table, query, stored):
+    db.query(f"INSERT INTO t {query} FORMAT TSV", lines(70_000))
+    assert db.one("SELECT count() FROM t") == stored
+
+
+def test_errors_of_much_input_are_told(db, table):
+    data = lines(40_000)
+    assert refused(db, f"INSERT INTO t SELECT max(throwIf(n = 39000)), '' FROM {INPUT} FORMAT TSV", body=data) == 395
+    assert refused(db, f"INSERT INTO t SELECT count(), '' FROM {INPUT} FORMAT TSV", body=data + b"x\n") == 27
+    assert db.one("SELECT count() FROM t") == 0
+
+
+def test_input_that_is_cut_off_has_no_end(db, server, table):
+    query = urllib.parse.quote(f"INSERT INTO {db.database}.t SELECT count(), '' FROM {INPUT} FORMAT TSV")
+    running = "SELECT max(read_rows) FROM system.processes WHERE query_id = 'cut'"
+    with socket.create_connection(("127.0.0.1", server.port("clickhouse-http"))) as peer:
+        peer.sendall(f"POST /?query_id=cut&query={query} HTTP/1.1\r\nHost: x\r\nContent-Length: 90000000\r\n\r\n".encode() + lines(40_000))
+        until(lambda: db.one(running) > 0, limit=30, what="the query to read")
+    until(lambda: db.one(running) == 0 and server.is_idle(), limit=30, what="the end of the query")
+    assert db.one("SELECT count() FROM t") == 0
