@@ -2,6 +2,7 @@
 //! form per table, knows no pruning (every granule is read) and makes everything visible at once.
 
 use crate::engine::{Block, Engine, Facts, ProcessList, QueryLog, QueryRecord, Shared, SystemContext, SystemTables};
+use crate::expr::metered::value_at;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, FixedSizeBinaryArray, UInt8Array, UInt64Array};
 use async_trait::async_trait;
 use olly_types::batch::to_carrier;
@@ -12,7 +13,7 @@ use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::*;
 use olly_types::rows::{PLACE_BYTES, Place};
 use olly_types::schema::{TableRef, TableSchema};
-use olly_types::value::{array_of, value_at};
+use olly_types::value::array_of;
 use olly_types::{
     Code, Error, GroupId, LogIndex, PartId, RequestId, Result, TableId, TenantId, Type, UnixNanos, Value,
 };

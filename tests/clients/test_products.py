@@ -104,7 +104,13 @@ def test_rows_that_are_filled_in_are_cut_by_their_many_columns(small):
 @pytest.mark.parametrize("sql", [
     "SELECT number AS k, range(toUInt32({n} + number)) AS a FROM numbers(1) ORDER BY k WITH FILL TO 3 INTERPOLATE (a AS a)",
     "SELECT 1 FROM values(range(toUInt32(materialize({n}))))",
-], ids=["INTERPOLATE", "values"])
+    "SELECT length((SELECT range(toUInt32({n} + number)) FROM numbers(1)))",
+    "SELECT anyHeavy(range(toUInt32({n} + number))) FROM numbers(1)",
+    "SELECT groupArraySorted(1)(range(toUInt32({n} + number))) FROM numbers(1)",
+    "SELECT firstNonDefault(range(toUInt32({n} + number)), [1]) FROM numbers(1)",
+    "SELECT length(arraySort(arrayMap(x -> range(toUInt8(250 + x % 2)), range(intDiv({n}, 140) + number)))) FROM numbers(1)",
+    "SELECT [toUInt8(number)] IN (SELECT CAST(range(toUInt32(intDiv({n}, 14) * 9 + number)) AS Array(UInt8)) FROM numbers(1)) FROM numbers(1)",
+], ids=["INTERPOLATE", "values", "subquery", "anyHeavy", "groupArraySorted", "firstNonDefault", "many short ones", "IN"])
 def test_the_items_of_an_array_that_becomes_a_value_are_asked_for(small, sql):
     small.query(f"{sql.format(n=1000)} FORMAT Null")
     refused(small, f"{sql.format(n=14_000_000)} FORMAT Null")

@@ -331,6 +331,20 @@ pub(crate) fn narrowed(f: f64) -> f32 {
     f32::from_bits(((bits >> 63) as u32) << 31 | f32::INFINITY.to_bits() | ((bits >> MORE_BITS) as u32 & 0x7F_FFFF))
 }
 
+/// Items made where they stay. Results would be collected in a list that doubles and is copied then, with two or three times the
+/// memory; so `blank` stands for one that fails, until the error is given.
+fn shared<T: Clone>(places: std::ops::Range<usize>, item: impl Fn(usize) -> Result<T>, blank: T) -> Result<Arc<[T]>> {
+    let mut failed = None;
+    let made = |i: usize| {
+        item(i).unwrap_or_else(|e| {
+            failed.get_or_insert(e);
+            blank.clone()
+        })
+    };
+    let items: Arc<[T]> = places.map(made).collect();
+    failed.map_or(Ok(items), Err)
+}
+
 /// The value of a carrier array at a row.
 ///
 /// # Errors
@@ -365,12 +379,12 @@ pub fn value_at(array: &ArrayRef, row: usize, ty: &Type) -> Result<Value> {
         Type::Array(t) => {
             let list = array.as_list_opt::<i32>().ok_or_else(mismatch)?;
             let item = |i| value_at(list.values(), i, t);
-            Value::Array(places(list.value_offsets()).map(item).collect::<Result<_>>()?)
+            Value::Array(shared(places(list.value_offsets()), item, Value::Null)?)
         }
         Type::Map(k, v) => {
             let map = array.as_map_opt().ok_or_else(mismatch)?;
             let pair = |i| Ok((value_at(map.keys(), i, k)?, value_at(map.values(), i, v)?));
-            Value::Map(places(map.value_offsets()).map(pair).collect::<Result<_>>()?)
+            Value::Map(shared(places(map.value_offsets()), pair, (Value::Null, Value::Null))?)
         }
         Type::Tuple(elements) => {
             let tuple = array.as_struct_opt().ok_or_else(mismatch)?;

@@ -3,8 +3,9 @@
 use arrow::array::{Array, ArrayRef, AsArray, UInt32Array, make_comparator};
 use arrow::compute::SortOptions;
 use arrow::datatypes::{self as at, DataType};
+use olly_query::expr::value_at;
 use olly_types::batch::dictionary_of;
-use olly_types::value::{array_of, value_at};
+use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::ops::Range;
 

@@ -4,8 +4,8 @@ use super::FormatOptions;
 use super::write::{Summary, Writer};
 use crate::block::Block;
 use arrow::array::Array;
+use olly_query::expr::value_at;
 use olly_types::text::{Style, print, write_escaped};
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
 /// Places of the columns, found by their names.

@@ -142,7 +142,7 @@ fn rows_come_back_in_every_format() {
                 };
                 assert_eq!(got_ty, ty);
                 for row in 0..b.rows {
-                    let at = |a| olly_types::value::value_at(a, row, ty).unwrap();
+                    let at = |a| olly_query::expr::value_at(a, row, ty).unwrap();
                     assert_eq!(at(got), at(want), "{} column {n} row {row}", f.name);
                 }
             }
@@ -157,7 +157,7 @@ fn a_stream_of_arrow_is_read_by_its_values() {
     let bytes = write(name, &b, &FormatOptions::default());
     let back = read(name, &b.header(), &bytes, 33).unwrap();
     assert_eq!(back[0].columns[0].2.as_ref(), b.columns[0].2.as_ref());
-    assert_eq!(olly_types::value::value_at(&back[0].columns[1].2, 1, &back[0].columns[1].1), Ok(Value::Int(3)));
+    assert_eq!(olly_query::expr::value_at(&back[0].columns[1].2, 1, &back[0].columns[1].1), Ok(Value::Int(3)));
 }
 
 #[test]

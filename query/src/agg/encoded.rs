@@ -5,12 +5,11 @@
 
 use super::groups::{before_growth, push, tuples};
 use crate::expr::meter;
-use crate::expr::metered::array_of;
+use crate::expr::metered::{array_of, value_at};
 use crate::func::array::{lists, offsets_of};
 use crate::func::num::{bits, of_bits};
 use crate::state::{Reader, kind, leading_numbers, put_bytes, put_u64, put_value, take_value};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewBuilder};
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::cell::RefCell;
 use std::sync::Arc;

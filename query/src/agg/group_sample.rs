@@ -3,10 +3,9 @@
 
 use super::groups::{Group, Grouped, push, value_heap};
 use super::{AGGREGATE, Aggregate, AggregateNulls, TypeName};
-use crate::expr::metered::array_of;
+use crate::expr::metered::{array_of, value_at};
 use crate::state::{Reader, put_u64, put_value, take_value};
 use arrow::array::ArrayRef;
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
 pub const AGGREGATES: &[Aggregate] = &[Aggregate {

@@ -6,10 +6,9 @@ use super::groups::{Group, Grouped, tuples, value_heap};
 use super::kept::{Keep, arg};
 use super::ties::BlockSearch;
 use super::{AGGREGATE, Aggregate, AggregateNulls, States, TypeName};
-use crate::expr::metered::array_of;
+use crate::expr::metered::{array_of, value_at};
 use crate::state::{Reader, put_u64, put_value, take_value};
 use arrow::array::ArrayRef;
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
 pub const AGGREGATES: &[Aggregate] = &[

@@ -3,12 +3,11 @@
 use super::groups::{Group, Grouped, Seeded, before_growth, push, sorted, value_heap};
 use super::stable::{is_measured, measured};
 use super::{AGGREGATE, Aggregate, AggregateNulls, TypeName};
-use crate::expr::metered::{self, array_of};
+use crate::expr::metered::{self, array_of, value_at};
 use crate::func::num::{Native, array, illegal, natives, wides};
 use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};
 use crate::with_native;
 use arrow::array::ArrayRef;
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
 

@@ -2,13 +2,13 @@
 
 use super::case::branches;
 use super::hints::hint;
+use crate::expr::metered::value_at;
 use crate::expr::{Expr, ExprKind, eval};
 use crate::func::{
     Arg, Column, EvalContext, Family, Function, LowCardinality, NullableParameter, Nulls, PlainResult, registry,
 };
 use olly_types::batch::value_bytes;
 use olly_types::ty::{FIRST_DAY_OF_TABLE, LAST_DAY_OF_TABLE};
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
 /// A call by a name as written in a query.

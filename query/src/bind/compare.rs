@@ -102,7 +102,7 @@ pub(super) fn converted(literal: Expr, to: &Type, context: &EvalContext) -> Resu
     };
     let texts = crate::expr::metered::array_of(std::slice::from_ref(text), &Type::String)?;
     let maps = crate::func::cast::convert(&texts, &Type::String, to, context, crate::func::cast::OnError::Fail)?;
-    Ok(Expr::literal(olly_types::value::value_at(&maps, 0, to)?, to.clone()))
+    Ok(Expr::literal(crate::expr::metered::only_value(&maps, to, context)?, to.clone()))
 }
 
 /// A reader's error, with what it was given: the query has no conversion in it that would tell where to look.
@@ -272,7 +272,7 @@ pub(super) fn exact_time(text: &[u8], ty: &Type, context: &EvalContext) -> Resul
     };
     let mut out = olly_types::text::ColumnBuilder::new(ty);
     olly_types::text::parse_text(text, ty, &options, &mut out).map_err(|e| unreadable(e, text, ty))?;
-    olly_types::value::value_at(&out.finish()?, 0, ty)
+    crate::expr::value_at(&out.finish()?, 0, ty)
 }
 
 /// A whole number beside a DateTime64 is seconds since 1970.

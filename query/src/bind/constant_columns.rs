@@ -2,7 +2,7 @@
 //! They stay columns, unless a call can do with nothing but a constant.
 
 use super::Scope;
-use crate::expr::{Expr, ExprKind, eval};
+use crate::expr::{Expr, ExprKind, eval, metered};
 use crate::func::EvalContext;
 use crate::plan::{ColId, Plan};
 use olly_types::Result;
@@ -61,7 +61,7 @@ impl Scope<'_> {
                 _ => None,
             });
             let one = eval(&whole, &[], 1, context)?.into_array(1)?;
-            Ok(Expr::literal(olly_types::value::value_at(&one, 0, &e.ty)?, e.ty.clone()))
+            Ok(Expr::literal(metered::only_value(&one, &e.ty, context)?, e.ty.clone()))
         };
         if !args.iter().any(is_constant) {
             return Ok(None);

@@ -4,13 +4,12 @@ use super::dictionary_rows::key_type;
 use super::{Binder, Scope, Source, Target, call_named, cast, coerce, elements};
 use crate::ddl::dictionary::{definition, layout_of, lifetime};
 use crate::engine::dictionaries::Lifetime;
-use crate::expr::{Expr, ExprKind, KeyedRows, eval};
+use crate::expr::{Expr, ExprKind, KeyedRows, eval, metered};
 use crate::func::wide::is_number;
 use crate::func::{Column, EvalContext};
 use crate::plan::Plan;
 use crate::sql::ast;
 use olly_types::schema::{Engine, TableSchema};
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -330,7 +329,7 @@ impl Binder<'_> {
         let kind = ExprKind::Lookup { args, rows: Arc::clone(rows), column, counts };
         let mut found = Expr { kind, ty };
         if constant && let Column::Array(a) | Column::Const(a) = eval(&found, &[], 1, context)? {
-            found = Expr::literal(value_at(&a, 0, &found.ty)?, found.ty);
+            found = Expr::literal(metered::only_value(&a, &found.ty, context)?, found.ty);
         }
         missing
             .into_iter()

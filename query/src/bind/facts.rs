@@ -4,10 +4,10 @@ use super::constant_null::{is_untyped_null, null};
 use super::literal::{beside, by_value};
 use super::{Binder, Scope};
 use crate::expr::Expr;
+use crate::expr::metered::value_at;
 use crate::func::{Function, format_row};
 use crate::sql::ast;
 use crate::sql::name::column_name;
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
 impl Binder<'_> {

@@ -4,13 +4,13 @@
 use super::dictionary::Dictionary;
 use super::keyed_table::Lookup;
 use super::{Binder, Scope, call_named, cast};
+use crate::expr::metered::value_at;
 use crate::expr::{Expr, KeyedRows};
 use crate::sql::ast;
 use arrow::array::{Array, ArrayRef, ListArray, UInt64Array};
 use arrow::buffer::OffsetBuffer;
 use arrow::datatypes::DataType;
 use olly_types::budget::Reservation;
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;

@@ -9,6 +9,7 @@ mod nulls;
 use super::tuple_or_null::{is_tuple_or_null, null_where_missing};
 use super::{Binder, Scope};
 use crate::engine::size_limits::Limited;
+use crate::expr::metered::value_at;
 use crate::expr::{Expr, ExprKind, SharedSet, ValueSet};
 use crate::sql::ast;
 use asked::Question;
@@ -16,7 +17,6 @@ pub(super) use asked::{Asked, Members};
 use kinds::{array_depth, counts_by_number, is_numeric, loses_ticks};
 use olly_types::error::tried;
 use olly_types::ty::{FIRST_DAY, LAST_DAY};
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 

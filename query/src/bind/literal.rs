@@ -2,11 +2,12 @@
 //! tuples of these.
 
 use super::{Binder, Scope};
+use crate::expr::metered::value_at;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{ColId, Output};
 use crate::sql::ast::{self, Literal};
 use crate::typing::common_type;
-use olly_types::value::{array_of, value_at};
+use olly_types::value::array_of;
 use olly_types::{Code, Result, Type, Value};
 
 /// Value and type of a literal.

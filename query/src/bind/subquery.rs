@@ -7,7 +7,7 @@ use super::identifier::is_standard;
 use super::lambda::{Let, lambda_of};
 use super::recursive::reads_no_step;
 use super::{Binder, Outer, Scope};
-use crate::expr::Expr;
+use crate::expr::{Expr, metered};
 use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
 use crate::sql::display::{format_expr, format_query};
@@ -259,8 +259,11 @@ impl Binder<'_> {
         if block.rows > 1 {
             return Err(Error::new(Code::ScalarSubqueryTooManyRows, "Scalar subquery returned more than one row"));
         }
-        let values =
-            block.columns.iter().zip(types).map(|((_, _, array), ty)| olly_types::value::value_at(array, 0, ty));
+        let values = block
+            .columns
+            .iter()
+            .zip(types)
+            .map(|((_, _, array), ty)| metered::only_value(array, ty, &self.env.context));
         (block.rows == 1).then(|| values.collect::<Result<Vec<Value>>>()).transpose()
     }
 

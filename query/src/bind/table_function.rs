@@ -279,8 +279,7 @@ impl Binder<'_> {
             Column::Lambda(_) => return Err(Error::new(Code::BadArguments, "a lambda is no value")),
         };
         self.work.of_expression(self.env, || {
-            let _metered = meter::enter(&self.env.context);
-            Ok(Expr::literal(metered::value_at(&array, 0, &bound.ty)?, bound.ty))
+            Ok(Expr::literal(metered::only_value(&array, &bound.ty, &self.env.context)?, bound.ty))
         })
     }
 

@@ -8,6 +8,7 @@ use super::gather::Keys;
 use super::guard::TARGET;
 use super::node::only;
 use super::rows::RowOperator;
+use crate::expr::metered::value_at;
 use crate::expr::{Expr, eval, meter, metered};
 use crate::func::Column;
 use crate::plan::udf::to_df;
@@ -19,7 +20,7 @@ use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use futures::channel::mpsc;
 use futures::{SinkExt, StreamExt};
 use olly_types::batch::value_bytes;
-use olly_types::value::{array_of, value_at};
+use olly_types::value::array_of;
 use olly_types::{Result, Type, Value};
 use std::sync::Arc;
 
@@ -259,6 +260,7 @@ impl<'a> Out<'a> {
     }
 
     fn of_prefix(&self, place: usize, row: Option<usize>, ty: &Type) -> Result<Value> {
+        let _metered = meter::enter(&self.env.context);
         match (row, &self.batch, &self.saved) {
             (Some(row), Some(batch), _) => value_at(batch.column(place), row, ty),
             (None, _, Some(saved)) => value_at(saved.column(place), 0, ty),
@@ -282,7 +284,7 @@ impl<'a> Out<'a> {
         let mut out = Vec::with_capacity(self.what.interpolate.len());
         for e in &self.what.interpolate {
             let array = eval(e, &inputs, 1, &self.env.context)?.into_array(1)?;
-            let value = metered::value_at(&array, 0, &e.ty)?;
+            let value = value_at(&array, 0, &e.ty)?;
             self.bytes += metered::bytes_of(std::slice::from_ref(&value), &e.ty)? as u64;
             out.push(value);
         }
@@ -295,7 +297,7 @@ impl<'a> Out<'a> {
             let _metered = meter::enter(&self.env.context);
             for (value, place) in self.read.iter_mut().zip(&self.places.read) {
                 let ty = self.what.types.get(*place).unwrap_or(&Type::Nothing);
-                *value = metered::value_at(batch.column(*place), *row, ty)?;
+                *value = value_at(batch.column(*place), *row, ty)?;
             }
         }
         Ok(())

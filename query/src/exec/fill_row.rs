@@ -3,10 +3,11 @@
 //! Several columns count like digits: the last one that has an end (TO, STALENESS) goes first, and starts again as those before it
 //! go on. What a query asks for that would never come to an end, or that its columns cannot hold, is an error.
 
+use crate::expr::metered::value_at;
 use crate::expr::{Expr, eval};
 use crate::func::{Column, EvalContext};
 use arrow::datatypes::i256;
-use olly_types::value::{array_of, value_at};
+use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 
 /// A value of a filled column: numbers as they are carried.

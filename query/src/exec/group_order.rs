@@ -5,6 +5,8 @@ use super::QueryEnv;
 use super::gather::Gathered;
 use super::node::only;
 use super::rows::RowOperator;
+use crate::expr::meter;
+use crate::expr::metered::value_at;
 use crate::func::crc::{CASTAGNOLI, ONES};
 use crate::func::set_order::{MOST, Table, binary, text_hash, width};
 use crate::plan::udf::to_df;
@@ -15,7 +17,6 @@ use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use futures::{StreamExt, TryStreamExt};
 use olly_types::text::parse_value;
-use olly_types::value::value_at;
 use olly_types::{Result, Type, Value};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -228,7 +229,8 @@ impl RowOperator for GroupOrder {
             if rows > 1 && rows <= most {
                 let whole = concat_batches(&schema, &batches)?;
                 let keys: Vec<ArrayRef> = places.iter().map(|k| Arc::clone(whole.column(*k))).collect();
-                // Where the order is not known, they stay as they came.
+                let _metered = meter::enter(&env.context);
+                // Where the order is not known, or there is no room to find it, they stay as they came.
                 if let Ok(order) = self.order(&keys, rows) {
                     batches = vec![take_record_batch(&whole, &UInt32Array::from(order))?];
                 }

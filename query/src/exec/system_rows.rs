@@ -5,12 +5,13 @@
 
 use super::QueryEnv;
 use crate::engine::{Settings, SystemContext};
+use crate::expr::metered::value_at;
 use crate::expr::{Expr, eval};
 use crate::func::Column;
 use crate::plan::{Col, ColId, Plan};
 use olly_types::error::tried;
 use olly_types::schema::TableRef;
-use olly_types::value::{array_of, value_at};
+use olly_types::value::array_of;
 use olly_types::{Result, Type, Value};
 use std::collections::BTreeSet;
 use std::rc::Rc;

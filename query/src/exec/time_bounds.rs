@@ -3,11 +3,12 @@
 //! Where functions keep the order of times, or turn it, the comparison holds on one side of some moment. That moment is sought by
 //! evaluating the comparison itself, so zones, roundings and the reading of constants are those of the query.
 
+use crate::expr::metered::value_at;
 use crate::expr::{Expr, ExprKind, eval};
 use crate::func::{Column, EvalContext};
 use olly_types::port::{Bound, Prune, ScanColumn};
 use olly_types::ty::IntervalUnit;
-use olly_types::value::{array_of, value_at};
+use olly_types::value::array_of;
 use olly_types::{Type, Value};
 
 const HOUR: i64 = 3600;

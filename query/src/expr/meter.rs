@@ -164,6 +164,20 @@ pub fn ahead(bytes: usize) -> Result<()> {
     })
 }
 
+/// Holds what was taken once that is much more than is held: cheap enough to follow each of many small things that add up.
+///
+/// # Errors
+/// 241 where it does not fit.
+pub fn catch_up() -> Result<()> {
+    /// More than an ordinary batch takes: an aggregation that is about to spill has no room to give.
+    const UNHELD: u64 = 32 << 20;
+    CURRENT.with_borrow_mut(|c| {
+        let Some(current) = c.last_mut() else { return Ok(()) };
+        let held = current.held.as_ref().map_or(0, Reservation::bytes);
+        if taken(current) > held.saturating_add(UNHELD) { hold(current, 0) } else { Ok(()) }
+    })
+}
+
 /// Whether this thread is inside of an evaluation. Outside of one nothing is held, and nobody need reckon how much.
 pub fn is_entered() -> bool {
     CURRENT.with_borrow(|all| !all.is_empty())

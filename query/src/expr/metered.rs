@@ -1,11 +1,12 @@
 //! Arrays made of values or of other arrays' rows, as functions and aggregates make them: the meter is asked first.
 //!
 //! One value may stand in many places, and a NULL or a default takes the whole width of its type, so what is made can be any
-//! multiple of what it is made of. Invariant: this crate calls Arrow's `take` and `interleave`, and makes its row format and the texts of columns, here alone (`clippy.toml`).
+//! multiple of what it is made of. Invariant: this crate calls Arrow's `take` and `interleave`, and makes its row format and the texts and values of columns, here alone (`clippy.toml`).
 //! Operators run outside of the meter, and reserve by [`copies`] themselves.
 
 use super::copies::{self, Sizes};
 use super::meter;
+use crate::func::EvalContext;
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::buffer::BooleanBuffer;
 use arrow::datatypes::{DataType, UInt32Type};
@@ -88,29 +89,59 @@ pub fn array_of(values: &[Value], ty: &Type) -> Result<ArrayRef> {
     olly_types::value::array_of(values, ty)
 }
 
-/// How many values stand inside of these rows of a column.
-fn values_inside(column: &dyn Array, from: usize, to: usize) -> usize {
-    let listed = |offsets: &[i32], items: &dyn Array| {
-        let at = |row: usize| offsets.get(row).map_or(0, |offset| *offset as usize);
-        at(to).saturating_sub(at(from)) + values_inside(items, at(from), at(to))
+/// What these rows of a column take as values, about, beside a [`Value`] each.
+fn bytes_inside(column: &dyn Array, from: usize, to: usize) -> usize {
+    /// The counts before what an `Arc` shares.
+    const SHARED: usize = 16;
+    let rows = to.saturating_sub(from);
+    let parts = |part: &dyn Array, from: usize, to: usize| {
+        to.saturating_sub(from) * size_of::<Value>() + bytes_inside(part, from, to)
     };
-    if let Some(lists) = column.as_list_opt::<i32>() {
-        listed(lists.value_offsets(), lists.values().as_ref())
-    } else if let Some(maps) = column.as_map_opt() {
-        listed(maps.value_offsets(), maps.entries())
-    } else if let Some(tuples) = column.as_struct_opt() {
-        tuples.columns().iter().map(|part| to.saturating_sub(from) + values_inside(part.as_ref(), from, to)).sum()
-    } else {
-        0
+    let at = |offsets: &[i32], row: usize| offsets.get(row).map_or(0, |offset| *offset as usize);
+    let own = match column.data_type() {
+        DataType::Dictionary(_, values) if values.is_primitive() => return 0,
+        plain if plain.is_primitive() => return 0,
+        DataType::List(_) if let Some(lists) = column.as_list_opt::<i32>() => {
+            parts(lists.values().as_ref(), at(lists.value_offsets(), from), at(lists.value_offsets(), to))
+        }
+        DataType::Map(..) if let Some(maps) = column.as_map_opt() => {
+            let (from, to) = (at(maps.value_offsets(), from), at(maps.value_offsets(), to));
+            parts(maps.keys().as_ref(), from, to) + parts(maps.values().as_ref(), from, to)
+        }
+        DataType::Struct(_) if let Some(tuples) = column.as_struct_opt() => {
+            tuples.columns().iter().map(|part| parts(part.as_ref(), from, to)).sum()
+        }
+        _ => spread_bytes(column, from, to) as usize,
+    };
+    rows * SHARED + own
+}
+
+/// What a row takes as a [`Value`] where it is an array, a tuple or a map: an item of one byte becomes a value too.
+#[inline]
+pub fn bytes_as_value(column: &ArrayRef, row: usize) -> usize {
+    match column.data_type() {
+        DataType::List(_) | DataType::Map(..) | DataType::Struct(_) => bytes_inside(column.as_ref(), row, row + 1),
+        _ => 0,
     }
 }
 
-/// [`olly_types::value::value_at`], or the meter's error: an item of one byte becomes a [`Value`] too.
+/// [`olly_types::value::value_at`], or the meter's error.
+#[allow(clippy::disallowed_methods)]
+#[inline]
 pub fn value_at(column: &ArrayRef, row: usize, ty: &Type) -> Result<Value> {
-    if column.data_type().is_nested() {
-        ask(values_inside(column.as_ref(), row, row + 1).saturating_mul(size_of::<Value>()))?;
+    match bytes_as_value(column, row) {
+        0 => {}
+        // The caller may keep millions of short ones.
+        1..LARGE => meter::catch_up()?,
+        bytes => meter::ahead(bytes)?,
     }
     olly_types::value::value_at(column, row, ty)
+}
+
+/// The same of the first row, outside of an evaluation: where what was computed becomes a constant.
+pub fn only_value(column: &ArrayRef, ty: &Type, context: &EvalContext) -> Result<Value> {
+    let _metered = (bytes_as_value(column, 0) >= LARGE).then(|| meter::enter(context));
+    value_at(column, 0, ty)
 }
 
 /// What values take on their way into an array, beyond a number each; or the meter's error.

@@ -23,7 +23,7 @@ pub(crate) use eval::{internal, without_nulls};
 pub(crate) use failures::of_ttl;
 pub use keyed::KeyedRows;
 pub use lambda::LambdaFn;
-pub use metered::{ask, hold_texts, to_text};
+pub use metered::{ask, hold_texts, to_text, value_at};
 pub use set::{SharedSet, ValueSet};
 pub(crate) use short::{certain_arguments, fails_itself, may_fail};
 
@@ -299,7 +299,7 @@ impl Expr {
         else {
             return None;
         };
-        match olly_types::value::value_at(&one, 0, &self.ty).ok()? {
+        match value_at(&one, 0, &self.ty).ok()? {
             Value::Null => Some(None),
             Value::Float(f) => Some(Some(f != 0.0)),
             other => Some(Some(other.as_i128()? != 0)),

@@ -120,7 +120,10 @@ impl ValueSet {
                 } else {
                     let mut row = Vec::with_capacity(columns.len());
                     for (c, t) in columns.iter().zip(&self.types) {
-                        row.push(olly_types::value::value_at(c, i, t)?);
+                        if let Some(held) = &mut self.held {
+                            held.grow(metered::bytes_as_value(c, i) as u64)?;
+                        }
+                        row.push(metered::value_at(c, i, t)?);
                     }
                     few.push(row);
                 }

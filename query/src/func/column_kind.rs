@@ -152,7 +152,7 @@ fn low_cardinality_keys(call: &Call<'_>) -> Result<ArrayRef> {
     for (row, place) in places.into_iter().enumerate() {
         if met.get(place) == Some(&false) && column.is_valid(row) {
             met[place] = true;
-            let value = olly_types::value::value_at(dictionary.values(), place, call.result)?;
+            let value = metered::value_at(dictionary.values(), place, call.result)?;
             if value == default { leading[1] = true } else { values.push(value) }
         }
     }

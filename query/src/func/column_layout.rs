@@ -3,10 +3,9 @@
 use super::num::{array, illegal};
 use super::text::{Texts, slices};
 use super::{Call, FUNCTION, Family, Function, LowCardinality, Nulls, column_name};
-use crate::expr::metered::array_of;
+use crate::expr::metered::{array_of, value_at};
 use crate::expr::{internal, metered};
 use arrow::array::ArrayRef;
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::Other, nulls: Nulls::Own, ..FUNCTION };

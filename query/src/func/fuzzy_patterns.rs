@@ -4,8 +4,7 @@ use super::num::{array, flags, illegal, vals};
 use super::text::{Texts, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::meter;
-use crate::expr::metered::array_of;
-use olly_types::value::value_at;
+use crate::expr::metered::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::StringSearch, arity: (3, 3), ..FUNCTION };

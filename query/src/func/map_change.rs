@@ -6,7 +6,7 @@ use super::map::{build, sides};
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::bind::call_named;
-use crate::expr::metered::array_of;
+use crate::expr::metered::{array_of, value_at};
 use crate::expr::{internal, meter, metered};
 use crate::typing::{are_alike, common_type};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, MapArray, make_comparator};
@@ -14,7 +14,6 @@ use arrow::buffer::OffsetBuffer;
 use arrow::compute::SortOptions;
 use arrow::datatypes::UInt32Type;
 use olly_types::ty::Wide;
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function {

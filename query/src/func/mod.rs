@@ -489,7 +489,7 @@ impl Call<'_> {
     /// The value of argument `i`, where it is constant.
     pub fn constant(&self, i: usize) -> Result<Option<Value>> {
         match (self.args.get(i), self.types.get(i)) {
-            (Some(Column::Const(a)), Some(ty)) => olly_types::value::value_at(a, 0, ty).map(Some),
+            (Some(Column::Const(a)), Some(ty)) => crate::expr::value_at(a, 0, ty).map(Some),
             (Some(_), Some(_)) => Ok(None),
             _ => Err(self.bad(i)),
         }

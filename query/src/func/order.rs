@@ -39,7 +39,7 @@ impl By {
             _ => {
                 let bytes = olly_types::batch::value_bytes(by) as usize;
                 meter::more(by.len().saturating_mul(size_of::<Value>() + 24).saturating_add(bytes))?;
-                By::Values((0..by.len()).map(|i| olly_types::value::value_at(by, i, ty)).collect::<Result<_>>()?)
+                By::Values((0..by.len()).map(|i| crate::expr::value_at(by, i, ty)).collect::<Result<_>>()?)
             }
         })
     }

@@ -6,11 +6,10 @@ use super::coerce::{coerce, unpadded};
 use super::comparison::exact;
 use super::num::ten_to;
 use super::wide;
-use crate::expr::metered::array_of;
+use crate::expr::metered::{array_of, value_at};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use arrow::datatypes as at;
 use olly_types::ty::Wide;
-use olly_types::value::value_at;
 use olly_types::{Result, Type, Value};
 use std::cmp::Ordering;
 

@@ -241,7 +241,7 @@ fn short_enough(list: &ArrayRef, item: &Type, (one, all): (u64, u64)) -> Result<
     }
     let mut total = 0;
     for i in 0..list.len() {
-        let length = olly_types::value::value_at(list, i, item)?.as_bytes().map_or(0, <[u8]>::len) as u64;
+        let length = crate::expr::value_at(list, i, item)?.as_bytes().map_or(0, <[u8]>::len) as u64;
         total += length;
         for (length, most, what) in [(length, one, "Regexp length"), (total, all, "Total regexp lengths")] {
             if most > 0 && length > most {
@@ -280,7 +280,7 @@ fn compiled(call: &Call<'_>) -> Result<Vec<Vec<Regex>>> {
         short_enough(list, item, call.context.modes.longest_patterns)?;
         (0..list.len())
             .map(|i| {
-                let value = olly_types::value::value_at(list, i, item)?;
+                let value = crate::expr::value_at(list, i, item)?;
                 let pattern = value.as_bytes().unwrap_or_default();
                 if call.is_const(1) { once(call.context, one_of_many, pattern) } else { one_of_many(pattern) }
             })

@@ -277,7 +277,7 @@ fn accumulated(c: &Call<'_>) -> Result<ArrayRef> {
     let mut results: Vec<ArrayRef> = Vec::with_capacity(c.rows);
     for row in 0..c.rows {
         if let Some(keys) = &keys {
-            let key = olly_types::value::value_at(keys, row, &c.types[1])?;
+            let key = metered::value_at(keys, row, &c.types[1])?;
             if last.as_ref().is_some_and(|last| *last != key) {
                 group += 1;
             }

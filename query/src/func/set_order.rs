@@ -7,12 +7,12 @@ use super::crc::{CASTAGNOLI, ONES};
 use super::hash_algorithms::murmur_mix;
 use super::num::natives;
 use super::wide::numbers;
+use crate::expr::metered::value_at;
 use crate::expr::{meter, metered};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray};
 use arrow::datatypes::{DataType, Float32Type, Float64Type, i256};
 use olly_types::cityhash::combine;
 use olly_types::ty::Wide;
-use olly_types::value::value_at;
 use olly_types::{Error, Result, Type, Value};
 
 /// More groups, or distinct values of a group, do not get that order: anybody can choose values with one hash.

@@ -103,7 +103,7 @@ fn has(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
     let mut compared = Comparisons::default();
     if let Type::Array(_) = &call.types[0] {
         let lists = call.array(0)?;
-        let row = |r| match olly_types::value::value_at(&lists, r, &call.types[0])? {
+        let row = |r| match metered::value_at(&lists, r, &call.types[0])? {
             Value::Array(list) => {
                 holds(&tokenizer, &needles, all, &mut compared, list.iter().filter_map(Value::as_bytes))
             }

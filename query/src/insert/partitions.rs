@@ -2,12 +2,12 @@
 
 use crate::exec::QueryEnv;
 use crate::expr::metered;
+use crate::expr::metered::value_at;
 use arrow::array::{Array, ArrayRef, AsArray};
 use olly_types::batch::{dictionary_of, value_bytes};
 use olly_types::limits::ROW_BYTES;
 use olly_types::schema::TableSchema;
 use olly_types::text::text_bytes;
-use olly_types::value::value_at;
 use olly_types::{Code, ColumnId, Error, Result, Type, Value, limits};
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;

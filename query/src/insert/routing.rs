@@ -4,11 +4,11 @@
 //! a series, a trace or a resource has one group.
 
 use crate::exec::QueryEnv;
+use crate::expr::metered::value_at;
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, DictionaryArray};
 use arrow::datatypes::{DataType, Float32Type, Float64Type, UInt32Type};
 use olly_types::hash::content_hash;
 use olly_types::schema::TableSchema;
-use olly_types::value::value_at;
 use olly_types::{Code, ColumnId, Error, GroupId, Result, TenantId, Type, Value, route};
 use std::collections::BTreeMap;
 use std::sync::Arc;

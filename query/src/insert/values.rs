@@ -6,7 +6,7 @@ use crate::bind::{Scalars, cast, integer_range, literal};
 use crate::engine::execute::with_binder;
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
-use crate::expr::Expr;
+use crate::expr::{Expr, metered};
 use crate::func::EvalContext;
 use crate::sql::ast::{self, Literal};
 use crate::sql::display::format_expr;
@@ -17,7 +17,6 @@ use olly_types::budget::{Budget, Reservation};
 use olly_types::error::tried;
 use olly_types::text::{ColumnBuilder, Cursor, Room, TextOptions, parse_text, read_quoted, text_of};
 use olly_types::ty::Wide;
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -411,7 +410,7 @@ impl Fields {
     /// What is no constant to the binder (rand(), generateUUIDv4(), …), for one row.
     fn evaluated(&self, e: &Expr, ty: &Type) -> Result<Value> {
         let array = super::complete::default_values(e, Vec::new(), (0, 1), &self.context, &mut Default::default())?;
-        value_at(&array, 0, ty)
+        metered::only_value(&array, ty, &self.context)
     }
 }
 

@@ -7,7 +7,7 @@ use super::{COMBINATOR, Combinator, Combined, without_null};
 use crate::agg::groups::Seeded;
 use crate::agg::{States, take_first};
 use crate::expr::internal;
-use crate::expr::metered::{self, array_of};
+use crate::expr::metered::{self, array_of, value_at};
 use crate::func::meeting;
 use crate::func::num::{changed_floats, one_nan, wides};
 use crate::state::{Reader, put_u64, put_value, take_value};
@@ -15,7 +15,6 @@ use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, ListArray, StructArra
 use arrow::buffer::OffsetBuffer;
 use arrow::datatypes::{DataType, Decimal32Type, Decimal64Type, Decimal128Type, i256};
 use arrow::row::{RowConverter, SortField};
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
 use std::sync::Arc;
