@@ -15,7 +15,7 @@ use crate::sql::rewrite::expand_aliases;
 use arrow::array::BooleanArray;
 use olly_types::budget::{Budget, Reservation};
 use olly_types::error::tried;
-use olly_types::text::{ColumnBuilder, Cursor, Room, TextOptions, parse_text, read_quoted, text_of};
+use olly_types::text::{ColumnBuilder, Cursor, DateTimeInput, Room, TextOptions, parse_text, read_quoted, text_of};
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -315,6 +315,11 @@ impl Fields {
             let Err(e) = parse_text(text, &target.ty, &self.context.formats, &mut target.builder) else {
                 return Ok(());
             };
+            // ClickHouse casts what it cannot read, and CAST has a setting of its own for the notations of times.
+            let is_time = matches!(base, Type::DateTime(_) | Type::DateTime64(..));
+            if is_time && self.has_templates && self.context.formats.date_time_input == DateTimeInput::Basic {
+                return self.converted(Expr::literal(Value::bytes(text), Type::String), target);
+            }
             if !is_nullable && self.context.casts_to_default(base) {
                 target.builder.append_default();
                 return Ok(());
