@@ -419,11 +419,12 @@ impl Json {
         Json { header, options, compact, strings, rows: 0 }
     }
 
-    fn row(&self, block: &Block, columns: &[Printer<'_>], row: usize, indent: usize, out: &mut Vec<u8>) {
+    /// `pretty`: nested values take lines of their own. In totals and extremes they never do, as in ClickHouse.
+    fn row(&self, block: &Block, columns: &[Printer<'_>], row: usize, indent: usize, pretty: bool, out: &mut Vec<u8>) {
         if self.compact {
             return compact_row(columns, row, self.strings, out);
         }
-        object_lines(block, columns, row, (self.strings, self.options.json_pretty_print), indent, out);
+        object_lines(block, columns, row, (self.strings, pretty), indent, out);
     }
 
     /// The beginning, up to the name of what holds the rows.
@@ -448,7 +449,7 @@ impl Json {
             let columns = printers(block, &self.options)?;
             out.extend_from_slice(if self.compact { b",\n\n\t\"totals\": " } else { b",\n\n\t\"totals\":\n\t" });
             let start = out.len();
-            self.row(block, &columns, 0, 1, out);
+            self.row(block, &columns, 0, 1, false, out);
             valid_utf8(out, start);
         }
         if let Some(block) = s.extremes.as_ref().filter(|b| b.rows > 1) {
@@ -460,7 +461,7 @@ impl Json {
                 name(label, &self.options.text, out);
                 out.extend_from_slice(if self.compact { b": " } else { b":\n\t\t" });
                 let start = out.len();
-                self.row(block, &columns, i, 2, out);
+                self.row(block, &columns, i, 2, false, out);
                 valid_utf8(out, start);
             }
             out.extend_from_slice(b"\n\t}");
@@ -497,7 +498,7 @@ impl Writer for Json {
             self.rows += 1;
             tabs(2, out);
             let start = out.len();
-            self.row(block, &columns, row, 2, out);
+            self.row(block, &columns, row, 2, self.options.json_pretty_print, out);
             valid_utf8(out, start);
         }
         Ok(())

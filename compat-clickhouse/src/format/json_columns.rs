@@ -25,8 +25,7 @@ impl JsonColumns {
     pub fn new(header: Vec<(String, Type)>, options: FormatOptions, form: Columns) -> JsonColumns {
         let texts = vec![Vec::new(); header.len()];
         // Values of totals and extremes stay on one line, as those of the rows.
-        let around =
-            Json::new(header.clone(), FormatOptions { json_pretty_print: false, ..options.clone() }, false, false);
+        let around = Json::new(header.clone(), options.clone(), false, false);
         JsonColumns { form, header, options, texts, rows: 0, around }
     }
 
