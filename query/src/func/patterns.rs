@@ -216,10 +216,12 @@ fn count(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
         let mut found = 0;
         for (step, m) in regex.find_iter(s).enumerate() {
             super::text::tick_in(s, step)?;
-            if m.is_empty() && call.context.modes.matches_end_at_empty {
+            found += u64::from(!m.is_empty());
+            // The iterator passes over an empty match right behind another match.
+            let is_last = || m.is_empty() || regex.find_at(s, m.end()).is_some_and(|next| next.is_empty());
+            if call.context.modes.matches_end_at_empty && is_last() {
                 break;
             }
-            found += u64::from(!m.is_empty());
         }
         Ok(found)
     };
