@@ -361,7 +361,8 @@ impl Seen {
                 return Ok((name, ty.clone()));
             }
             if o.or_texts && !guess.is_complete() {
-                return Ok((name, Guess { what: What::String, ..guess }.ty(o)));
+                // ClickHouse puts its type for the unknown in the column's place, and forgets that it saw NULL.
+                return Ok((name, Guess::from(What::String).ty(o)));
             }
             if !o.incomplete_as_strings && !guess.is_complete() {
                 let text = format!(

@@ -416,6 +416,9 @@ fn kind(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Resu
         (Form::Tsv { .. } | Form::Tskv, _) | (Form::Custom | Form::Regexp, Rule::Escaped | Rule::Raw) => {
             options.tsv_enum_as_number
         }
+        (Form::JsonEachRow { strings: true } | Form::JsonCompactEachRow { strings: true }, _) => {
+            options.tsv_enum_as_number
+        }
         _ => false,
     };
     // They are of the formats, not of their rules of escaping.
