@@ -261,7 +261,12 @@ fn string_concat(call: &Call<'_>) -> Result<ArrayRef> {
     let inner = item(&call.types[0], "arrayStringConcat")?;
     let texts = match inner {
         Type::String => Arc::clone(list.values()),
-        ref t => metered::to_text(list.values(), t, &super::cast::text_options(call.context)?)?,
+        ref t => {
+            // As in `concat`, no setting of formats holds.
+            let mut options = super::cast::text_options(call.context)?;
+            options.shown = Default::default();
+            metered::to_text(list.values(), t, &options)?
+        }
     };
     let separator = if call.args.len() > 1 { Some(super::text::Texts::of(call, 1)?) } else { None };
     let texts = texts.as_binary_view();
