@@ -297,7 +297,8 @@ impl Lower<'_> {
             self.group_columns(columns.iter(), &mut rows)?;
             inputs.push(rows);
         }
-        self.rows(what, inputs)
+        let rows = self.rows(what, inputs)?;
+        if what.distinct { self.kept(rows, Limited::Distinct) } else { Ok(rows) }
     }
 }
 
