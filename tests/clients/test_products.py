@@ -120,3 +120,11 @@ def test_wide_values_of_short_texts_are_asked_for(small):
     sql = "SELECT count() FROM values('a FixedString(1000000)', {}) SETTINGS allow_suspicious_fixed_string_types = 1"
     assert small.query(sql.format(times("'a'", 3))) == "3\n"
     refused(small, sql.format(times("'a'", 3000)))
+
+
+@pytest.mark.parametrize("sql", [
+    f"CREATE TABLE t (`{'n' * 100_000}` Nested({each('c# Int8', 12000)})) ENGINE = Memory",
+    f"CREATE TABLE t (n Nested({each('c# Int8', 990)}) COMMENT '{'x' * 200_000}') ENGINE = Memory",
+], ids=["name", "comment"])
+def test_what_the_elements_of_a_nested_repeat_is_asked_for(small, sql):
+    refused(small, sql)

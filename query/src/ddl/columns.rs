@@ -16,6 +16,9 @@ use olly_types::{Code, Error, Result, Type, limits};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+/// Copies that a text of a definition has on its way into the catalog, about.
+pub(super) const TEXT_COPIES: u64 = 16;
+
 /// Refuses what is not there, by name.
 pub(super) fn refuse(yes: bool, what: &str) -> Result<()> {
     if yes { Err(Error::unsupported(what)) } else { Ok(()) }
@@ -111,8 +114,9 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
         && let Type::Tuple(elements) = &**item
     {
         refuse(kind != DefaultKind::None, "a default of a Nested column")?;
-        let mut out = Vec::with_capacity(elements.len());
+        let (mut out, mut held) = (Vec::with_capacity(elements.len()), env.memory.empty());
         for (name, t) in elements.iter() {
+            env.cancel.check()?;
             let name = format!("{}.{}", c.name.value, name.as_deref().unwrap_or_default());
             let mut column = ColumnDef::plain(id(), &name, Type::array(t.clone()));
             column.codec = codec_of(env, c, &column)?;
@@ -120,8 +124,13 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
             column.ttl = c.ttl.as_ref().map(format_expr);
             column.settings.clone_from(&settings);
             super::table_settings::note_written(&mut column.written_settings, &settings, &c.settings);
+            // Each element has all that is said of the Nested.
+            let texts = [&name, &column.comment].into_iter().chain(&column.codec).chain(&column.ttl);
+            let texts = texts.chain(settings.iter().flat_map(|(name, value)| [name, value]));
+            held.grow(TEXT_COPIES * texts.map(String::len).sum::<usize>() as u64)?;
             out.push(column);
         }
+        env.hold(held);
         return Ok(out);
     }
     if ty.is_none() && expr.is_none() {
