@@ -128,3 +128,8 @@ def test_wide_values_of_short_texts_are_asked_for(small):
 ], ids=["name", "comment"])
 def test_what_the_elements_of_a_nested_repeat_is_asked_for(small, sql):
     refused(small, sql)
+
+
+def test_bodies_of_functions_in_a_definition_are_asked_for(small):
+    small.query(f"CREATE FUNCTION wide AS x -> [{times('x', 20000)}]")
+    refused(small, f"CREATE TABLE t (a Int8, {each('b# DEFAULT wide(a)', 900)}) ENGINE = Memory", max_memory_usage=50_000_000)

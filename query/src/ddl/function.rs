@@ -1,5 +1,6 @@
 //! CREATE FUNCTION and DROP FUNCTION: lambdas with names of their own.
 
+use super::columns::TEXT_COPIES;
 use super::propose;
 use crate::agg::combinator::is_aggregate;
 use crate::bind::{Binder, as_written_now};
@@ -8,6 +9,7 @@ use crate::exec::QueryEnv;
 use crate::func::registry;
 use crate::sql::display::{format_expr, write_ident};
 use crate::sql::rewrite::{applied, each_expression, each_part, each_select};
+use crate::sql::walk::count_nodes;
 use crate::sql::{ast, expression_of};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::Engine;
@@ -57,6 +59,8 @@ pub(super) fn remove(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Result<Outc
 
 /// Functions that call others, one in the other.
 const DEPTH: usize = 16;
+/// Bytes that a part of an expression takes, with the copies that are made of a definition's tree.
+const PART_BYTES: u64 = 512;
 
 /// Puts the bodies of such functions in the place of their calls: what is defined with one stays as it is when that changes or goes.
 /// Nor does it depend on the database of who reads it.
@@ -85,6 +89,14 @@ impl Inliner<'_> {
         }
     }
 
+    /// Holds memory for a body that takes the place of a call: a short statement may call a long function thousands of times.
+    fn count(&self, body: &ast::Expr) -> Result<()> {
+        self.env.cancel.check()?;
+        let (parts, text) = (count_nodes(body, usize::MAX) as u64, format_expr(body).len() as u64);
+        self.env.hold(self.env.memory.reserve(parts * PART_BYTES + text * TEXT_COPIES)?);
+        Ok(())
+    }
+
     fn call(&mut self, e: &mut ast::Expr, depth: usize) {
         let ast::ExprKind::Function(f) = &mut e.kind else { return };
         name_as_usual(f);
@@ -99,6 +111,7 @@ impl Inliner<'_> {
         let body = body.and_then(|body| {
             let Some(mut body) = body else { return Ok(None) };
             check_depth(&body)?;
+            self.count(&body)?;
             if !f.form.is_stored() {
                 as_written_now(&mut body);
             }
