@@ -133,3 +133,21 @@ def test_what_the_elements_of_a_nested_repeat_is_asked_for(small, sql):
 def test_bodies_of_functions_in_a_definition_are_asked_for(small):
     small.query(f"CREATE FUNCTION wide AS x -> [{times('x', 20000)}]")
     refused(small, f"CREATE TABLE t (a Int8, {each('b# DEFAULT wide(a)', 900)}) ENGINE = Memory", max_memory_usage=50_000_000)
+
+
+def chain(n, kind):
+    return ", ".join(f"c{i + 1} Int8 {kind} c{i}" for i in range(n))
+
+
+@pytest.mark.parametrize("columns, sql", [
+    ("c Int8", f"CREATE TABLE u ({each('c# ALIAS 1', 15000)}, c Int8) ENGINE = Memory"),
+    ("c Int8", f"CREATE TABLE u (c0 Int8, {chain(9000, 'ALIAS')}) ENGINE = Memory"),
+    (each("c# Int8", 990), f"ALTER TABLE t {times('UPDATE c1=c1+1 WHERE 1', 9000)}"),
+    (f"c0 Int8, {chain(400, 'DEFAULT')}", f"ALTER TABLE t {each('CLEAR COLUMN c# IN PARTITION 1', 400)}"),
+], ids=["untyped", "chain", "UPDATE", "CLEAR"])
+def test_the_checks_of_a_long_definition_end_with_their_statement(small, columns, sql):
+    small.query(f"CREATE TABLE t (a Int8, {columns}) ENGINE = MergeTree PARTITION BY a ORDER BY a")
+    before = small.cpu_seconds()
+    refused(small, sql, "(159|161)", max_execution_time=1)
+    until(small.is_idle, limit=10, what="the end of the work")
+    assert small.cpu_seconds() - before < 3

@@ -191,6 +191,7 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&Alter
         return super::one_by_one(commands, |command| partition::command(env, table, command));
     }
     for command in commands {
+        env.cancel.check()?;
         guards::mutation(table, command)?;
         if let AlterCommand::Update { partition: None, filter, .. } = command
             && !(env.settings.get("alter_update_mode") == Some("lightweight")
@@ -323,6 +324,7 @@ pub(super) fn altered(
     let (env, mut next) = (&env.for_definition(), TableSchema::clone(table));
     let mut change = Columns::new(env, table);
     for command in commands {
+        env.cancel.check()?;
         supported(next.engine, command)?;
         if !change.apply(&mut next, command)? {
             clause(env, &mut next, command, &change.added)?;

@@ -100,6 +100,7 @@ pub(super) fn by_kind<'c>(
     };
     let mut all: Vec<(bool, &AlterCommand)> = Vec::with_capacity(commands.len());
     for command in commands {
+        env.cancel.check()?;
         let by_rows = match command {
             AlterCommand::ClearColumn { if_exists: true, column, partition }
                 if is_never_there(table, commands, &column.value) =>

@@ -6,7 +6,7 @@ use crate::agg::combinator::state::{checked, holds_its_results};
 use crate::bind::{Binder, cast, visible};
 use crate::exec::QueryEnv;
 use crate::sql::display::format_expr;
-use crate::sql::rewrite::{columns_read, expand_aliases, expanded, qualify_part};
+use crate::sql::rewrite::{columns_read, expand_aliases, expanded, is_within, qualify_part};
 use crate::sql::walk::for_each_child;
 use crate::sql::{ast, expression_of};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
@@ -232,18 +232,28 @@ pub(super) fn default_of(c: &ast::ColumnDef) -> Result<(DefaultKind, Option<ast:
     Ok((kind, d.expr.clone()))
 }
 
+/// The names that a default reads, each once.
+fn names_read(text: &str) -> Result<Vec<String>> {
+    let mut read = columns_read(&expression_of(text)?);
+    read.sort_unstable();
+    read.dedup();
+    Ok(read)
+}
+
 /// Refuses columns that need themselves, or each other.
-fn no_circle(columns: &[ColumnDef]) -> Result<()> {
+fn no_circle(env: &QueryEnv, columns: &[ColumnDef]) -> Result<()> {
     let mut needs: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for c in columns.iter().filter(|c| !c.hidden) {
         let Some(text) = &c.default else { continue };
-        let read = columns_read(&expression_of(text)?);
+        env.cancel.check()?;
+        let read = names_read(text)?;
         let others = columns.iter().filter(|o| !o.hidden && o.default.is_some());
         // As in ClickHouse, the default of a Nested's array may name the whole of that.
         needs.insert(&c.name, others.filter(|o| is_named(columns, &read, o)).map(|o| &*o.name).collect());
     }
     // Who needs nobody that is left goes; a circle stays.
     while let Some(free) = needs.iter().find(|(_, of)| !of.iter().any(|n| needs.contains_key(n))).map(|(n, _)| *n) {
+        env.cancel.check()?;
         needs.remove(free);
     }
     let Some(first) = needs.keys().next().copied() else { return Ok(()) };
@@ -261,24 +271,34 @@ fn no_circle(columns: &[ColumnDef]) -> Result<()> {
 
 /// Gives columns the types that their defaults tell, and binds every default over the table as it will be.
 pub(super) fn settle(env: &Arc<QueryEnv>, columns: &mut [ColumnDef]) -> Result<()> {
-    no_circle(columns)?;
+    no_circle(env, columns)?;
     let typed = |columns: &[ColumnDef]| visible(columns.iter().filter(|c| c.ty != Type::Nothing));
     let is_untyped = |c: &ColumnDef| c.ty == Type::Nothing && c.default.is_some();
-    let mut open: Vec<usize> = columns.iter().enumerate().filter(|(_, c)| is_untyped(c)).map(|(i, _)| i).collect();
+    let mut open: Vec<(usize, Vec<String>)> = Vec::new();
+    for (i, c) in columns.iter().enumerate().filter(|(_, c)| is_untyped(c)) {
+        open.push((i, names_read(c.default.as_deref().unwrap_or_default())?));
+    }
     while !open.is_empty() {
         // Each behind those that it reads.
-        let text = |i: &usize| columns.get(*i).and_then(|c| c.default.as_deref()).unwrap_or_default();
-        let waits =
-            |i: &usize| open.iter().filter_map(|other| columns.get(*other)).any(|c| super::reads(text(i), &c.name));
-        let first = open.iter().position(|i| !waits(i)).unwrap_or(0);
-        let i = open.remove(first);
-        let bound = Binder::of_defaults(env).standalone(&expanded(text(&i))?, &typed(columns))?;
+        let mut first = 0;
+        for (at, (_, read)) in open.iter().enumerate() {
+            env.cancel.check()?;
+            let mut others = open.iter().filter_map(|(other, _)| columns.get(*other));
+            if !others.any(|c| read.iter().any(|name| is_within(name, &c.name))) {
+                first = at;
+                break;
+            }
+        }
+        let (i, _) = open.remove(first);
+        let text = columns.get(i).and_then(|c| c.default.as_deref()).unwrap_or_default();
+        let bound = Binder::of_defaults(env).standalone(&expanded(text)?, &typed(columns))?;
         if let Some(c) = columns.get_mut(i) {
             c.ty = bound.ty.in_session_zone();
         }
     }
     let all = typed(columns);
     for c in columns.iter().filter(|c| !c.hidden) {
+        env.cancel.check()?;
         if let Some(text) = &c.default {
             let written = expanded(text)?;
             of_one_row(&written, "A default", Code::ThereIsNoDefaultValue, Code::ThereIsNoDefaultValue)?;

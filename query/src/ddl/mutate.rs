@@ -119,7 +119,7 @@ pub(super) fn commands(
     let env = &Arc::new(env.in_database(&table.database));
     // What is wrong with a later one is told before the first has changed anything.
     let steps = commands.iter().map(|command| Step::of(env, &own, command)).collect::<Result<Vec<_>>>()?;
-    let steps = with_readers(&own, &steps.concat());
+    let steps = with_readers(env, &own, &steps.concat())?;
     steps
         .iter()
         .enumerate()
@@ -155,17 +155,17 @@ pub(super) fn commands(
 }
 
 /// The steps, and behind those that clear columns one more for each whose default reads another of these: it goes by the new value.
-fn with_readers<'a>(table: &TableSchema, steps: &[Step<'a>]) -> Vec<Step<'a>> {
+fn with_readers<'a>(env: &QueryEnv, table: &TableSchema, steps: &[Step<'a>]) -> Result<Vec<Step<'a>>> {
     let cleared = |step: &Step<'_>| if let Action::Clear(ids) = &step.action { ids.clone() } else { Vec::new() };
     let mut all = Vec::with_capacity(steps.len());
     for run in steps.chunk_by(|a, b| cleared(a).is_empty() == cleared(b).is_empty()) {
         all.extend_from_slice(run);
-        for id in computed_of_each_other(table, &run.iter().flat_map(cleared).collect::<Vec<_>>()) {
+        for id in computed_of_each_other(env, table, &run.iter().flat_map(cleared).collect::<Vec<_>>())? {
             let own = run.iter().filter(|step| cleared(step).contains(&id));
             all.extend(own.map(|step| Step { meant: step.meant.clone(), action: Action::Clear(vec![id]) }));
         }
     }
-    all
+    Ok(all)
 }
 
 /// A command with the partition and the columns that it names.
@@ -190,6 +190,7 @@ impl<'a> Step<'a> {
     /// One for each partition of a list. Fails where a command names what there is not, or may not be changed.
     fn of(env: &Arc<QueryEnv>, table: &'a TableSchema, command: &'a AlterCommand) -> Result<Vec<Step<'a>>> {
         use AlterCommand::*;
+        env.cancel.check()?;
         let (partition, action) = match command {
             Delete { partition, filter } => (partition, Action::Change(filter, &[])),
             // What `DELETE FROM` is to ClickHouse.
@@ -235,6 +236,7 @@ impl<'a> Step<'a> {
     /// Of a later command: fails where its expressions have no meaning, or would see what the earlier ones have done to other rows.
     fn check(&self, env: &Arc<QueryEnv>, table: &Arc<TableSchema>, earlier: &[Step<'_>]) -> Result<()> {
         let Action::Change(filter, values) = &self.action else { return Ok(()) };
+        env.cancel.check()?;
         with_binder(env, |b| {
             b.changed(table, &self.meant.values, filter, &updates(table, values)?, Readers::Follow)?;
             let read = read_by_subqueries(b, table);

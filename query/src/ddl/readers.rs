@@ -2,6 +2,7 @@
 
 use super::subcolumns::{leaves, subcolumns};
 use super::ttl;
+use crate::exec::QueryEnv;
 use crate::insert::nested_of;
 use crate::sql::rewrite::{columns_read, drop_aliases, expand_aliases, inline_aliases, is_within};
 use crate::sql::{ast, expression_of};
@@ -136,20 +137,26 @@ pub(crate) fn inputs_beside<'t>(
     mut texts: Vec<&'t str>,
     is_given: impl Fn(&ColumnDef) -> bool,
 ) -> Vec<&'t ColumnDef> {
-    let (mut read, mut unread): (_, Vec<&ColumnDef>) =
-        (Vec::new(), t.columns.iter().filter(|c| !is_given(c)).collect());
-    while let Some(at) = unread.iter().position(|c| texts.iter().any(|text| reads_column(&t.columns, text, c))) {
-        let column = unread.swap_remove(at);
+    let mut read = Vec::new();
+    // Each with whether a text so far reads it: in a chain of defaults all would be asked again for each link.
+    let mut left: Vec<(&ColumnDef, bool)> = t.columns.iter().filter(|c| !is_given(c)).map(|c| (c, false)).collect();
+    loop {
+        for (c, is_read) in &mut left {
+            *is_read = *is_read || texts.iter().any(|text| reads_column(&t.columns, text, c));
+        }
+        let Some(at) = left.iter().position(|(_, is_read)| *is_read) else { return read };
+        let (column, _) = left.swap_remove(at);
+        texts.clear();
         texts.extend(column.default.as_deref());
         read.push(column);
     }
-    read
 }
 
 /// Those of some columns whose defaults read another of them, each behind those that it reads.
-pub(super) fn computed_of_each_other(t: &TableSchema, ids: &[ColumnId]) -> Vec<ColumnId> {
+pub(super) fn computed_of_each_other(env: &QueryEnv, t: &TableSchema, ids: &[ColumnId]) -> Result<Vec<ColumnId>> {
     let mut found = Vec::new();
     for column in t.columns.iter().filter(|c| ids.contains(&c.id)) {
+        env.cancel.check()?;
         let read = inputs(t, column.default.as_deref().into_iter().collect());
         if read.iter().any(|c| ids.contains(&c.id)) {
             // A column has more inputs than any that it reads.
@@ -157,7 +164,7 @@ pub(super) fn computed_of_each_other(t: &TableSchema, ids: &[ColumnId]) -> Vec<C
         }
     }
     found.sort_unstable();
-    found.into_iter().map(|(_, id)| id).collect()
+    Ok(found.into_iter().map(|(_, id)| id).collect())
 }
 
 /// An expression over a table's columns with what its ALIAS columns stand for in their places.
