@@ -19,6 +19,9 @@ use parking_lot::RwLock;
 
 use crate::types::{self, LogId, Membership, Outcome, Proposal, SnapshotMeta, StoredMembership};
 
+/// The catalog's bytes are at most this share of the memory: with its snapshots and the manifests' copies it takes five times as much.
+const MEMORY_SHARE: u64 = 16;
+
 /// The catalog as this node has applied it.
 #[derive(Default)]
 pub(crate) struct Published {
@@ -43,15 +46,17 @@ impl Published {
         let mut next = CatalogState::clone(&present);
         let size = next.apply(command).map_or(0, |_| next.encode().len());
         if size > most && size > present.encode().len() {
-            let text = format!("The definitions of all tables would have {size} bytes, at most {most} are possible");
+            let text = format!(
+                "The definitions of all tables would have {size} bytes, at most {most} are possible (a sixteenth of --memory, up to {CATALOG_BYTES})"
+            );
             return Err(Error::new(Code::LimitExceeded, text));
         }
         Ok(())
     }
 
-    /// Refuses a command of so many bytes after which the catalog would be too large.
-    pub(crate) fn check_room(&self, command: &CatalogCommand, bytes: usize) -> Result<(), Error> {
-        self.check_within(command, bytes, CATALOG_BYTES)
+    /// Refuses a command of so many bytes after which the catalog would be too large, also for a node with so much `memory`.
+    pub(crate) fn check_room(&self, command: &CatalogCommand, bytes: usize, memory: u64) -> Result<(), Error> {
+        self.check_within(command, bytes, CATALOG_BYTES.min((memory / MEMORY_SHARE) as usize))
     }
 }
 

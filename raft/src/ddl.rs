@@ -73,7 +73,7 @@ impl Engine {
         if let Err(e) = decode_command(&bytes) {
             return Err(Error::new(Code::BadArguments, format!("The definition cannot be stored: {}", e.message)));
         }
-        self.published.check_room(&stamped.command, bytes.len())?;
+        self.published.check_room(&stamped.command, bytes.len(), self.options.budget.limit())?;
         match self.catalog.propose(Proposal::from_bytes(bytes.into())).await? {
             Outcome::Catalog(result) => result,
             other => Err(Error::new(Code::LogicalError, format!("The catalog answered {other:?}"))),

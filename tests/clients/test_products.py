@@ -151,3 +151,12 @@ def test_the_checks_of_a_long_definition_end_with_their_statement(small, columns
     refused(small, sql, "(159|161)", max_execution_time=1)
     until(small.is_idle, limit=10, what="the end of the work")
     assert small.cpu_seconds() - before < 3
+
+
+def test_definitions_have_a_share_of_the_memory(small):
+    small.query(f"CREATE TABLE t (n Nested({each('c# Int8', 900)}) COMMENT '{'x' * 10_000}') ENGINE = Memory")
+    for copy in "uv":
+        small.query(f"CREATE TABLE {copy} AS t")
+    refused(small, "CREATE TABLE w AS t", 290)
+    small.query("DROP TABLE u")
+    small.query("CREATE TABLE w AS t")
