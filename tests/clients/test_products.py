@@ -160,3 +160,13 @@ def test_definitions_have_a_share_of_the_memory(small):
     refused(small, "CREATE TABLE w AS t", 290)
     small.query("DROP TABLE u")
     small.query("CREATE TABLE w AS t")
+def test_conditions_side_by_side_are_no_deeper_than_the_stack(small):
+    def none_of(first, n):
+        return " AND ".join(f"number != {i}" for i in range(first, first + n))
+
+    # The first and the last condition each leave out a row.
+    assert small.query(f"SELECT count() FROM numbers(3) WHERE number != 0 AND {none_of(3, 1500)} AND number != 2") == "1\n"
+    rows = "numbers(3)"
+    for level in range(40):
+        rows = f"(SELECT * FROM {rows} WHERE {none_of(2 + level * 900, 900)})"
+    assert small.query(f"SELECT count() FROM {rows} AS a, numbers(1) AS b", max_query_size=10**7, max_ast_elements=0) == "2\n"

@@ -12,6 +12,7 @@ use super::filter::FilterRowsExec;
 use super::node::Operator;
 use super::project::ProjectExec;
 use super::rows::{Rows, extension};
+use crate::plan::MOST_CONDITIONS;
 use crate::plan::udf::{ExprUdf, to_df};
 use datafusion::catalog::{Session, TableProvider};
 use datafusion::common::{DataFusionError, Result as DfResult};
@@ -234,6 +235,9 @@ impl<'p> Source<'p> {
         while let LogicalPlan::Filter(filter) = plan {
             conditions.extend(split_conjunction(&filter.predicate));
             plan = &filter.input;
+        }
+        if conditions.len() > MOST_CONDITIONS {
+            return None;
         }
         let LogicalPlan::TableScan(scan) = plan else { return None };
         let mut read = wanted.clone();

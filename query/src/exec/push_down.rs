@@ -3,6 +3,7 @@
 use super::match_join::MatchJoin;
 use super::rows::Rows;
 use crate::expr::{Expr, fails_itself};
+use crate::plan::MOST_CONDITIONS;
 use crate::plan::udf::{ExprUdf, without_row_bytes};
 use datafusion::common::Result;
 use datafusion::common::tree_node::{Transformed, TreeNode, TreeNodeRecursion};
@@ -25,7 +26,8 @@ impl OptimizerRule for PushDown {
     }
     fn rewrite(&self, plan: LogicalPlan, config: &dyn OptimizerConfig) -> Result<Transformed<LogicalPlan>> {
         let (conditions, below) = conditions_of(&plan);
-        if has_too_many_copies(&conditions, below)? || would_leave_rows(&conditions, below) {
+        if are_too_many(&conditions) || has_too_many_copies(&conditions, below)? || would_leave_rows(&conditions, below)
+        {
             return Ok(Transformed::no(plan));
         }
         if let Some(apart) = random_on_top(&conditions, below) {
@@ -59,6 +61,11 @@ fn conditions_of(plan: &LogicalPlan) -> (Vec<&DfExpr>, &LogicalPlan) {
         below = &*filter.input;
     }
     (conditions, below)
+}
+
+/// Whether they stay apart: those of many subqueries would add up.
+fn are_too_many(conditions: &[&DfExpr]) -> bool {
+    conditions.iter().copied().flat_map(split_conjunction).nth(MOST_CONDITIONS).is_some()
 }
 
 /// Whether one of them reads no column, which DataFusion moves below anything, and the node makes rows even of none.

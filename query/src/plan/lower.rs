@@ -12,8 +12,9 @@ use super::lower_groups::with_extremes;
 use super::nodes::{self, Steps};
 use super::udaf::AggUdf;
 use super::udf::{df_column, df_expr, df_predicate};
-use super::{AggCall, Col, GroupingSets, Plan, SortKey, Written, column_name};
+use super::{AggCall, Col, GroupingSets, MOST_CONDITIONS, Plan, SortKey, Written, column_name};
 use crate::agg::Summation;
+use crate::bind::call_named;
 use crate::engine::size_limits::{Limited, Overflow};
 use crate::exec::QueryEnv;
 use crate::exec::array_join::ArrayJoin;
@@ -100,6 +101,14 @@ impl<'a> Lower<'a> {
         let place = self.predicates.get();
         self.predicates.set(place + 1);
         df_predicate(e, place, &self.context)
+    }
+
+    /// All of these conditions, in at most [`MOST_CONDITIONS`] parts: the last has those that are too many.
+    fn conjunction(&self, all: &[&Expr]) -> Result<Option<DfExpr>> {
+        let (apart, rest) = all.split_at(if all.len() > MOST_CONDITIONS { MOST_CONDITIONS - 1 } else { all.len() });
+        let rest: Vec<Expr> = rest.iter().map(|e| (*e).clone()).collect();
+        let rest = (!rest.is_empty()).then(|| call_named("and", rest, &self.context)).transpose()?;
+        Ok(apart.iter().copied().chain(rest.as_ref()).map(|e| self.predicate(e)).reduce(DfExpr::and))
     }
 
     /// The plan of a bound query: its output columns in order.
@@ -203,7 +212,7 @@ impl<'a> Lower<'a> {
                 let (random, plain): (Vec<&Expr>, Vec<&Expr>) =
                     conjuncts.into_iter().partition(|c| c.columns().is_empty() && !c.deterministic());
                 for some in [plain, random] {
-                    if let Some(all) = some.into_iter().map(|c| self.predicate(c)).reduce(DfExpr::and) {
+                    if let Some(all) = self.conjunction(&some)? {
                         plan = plan.filter(all)?;
                     }
                 }

@@ -48,6 +48,9 @@ use std::sync::Arc;
 pub use alternative::{Alternative, no_keys};
 pub use batches::{Batches, Made, NextBatch};
 
+/// Conditions that one filter may have side by side. DataFusion's AND has two operands, so each is a level of whatever reads or copies it.
+pub(crate) const MOST_CONDITIONS: usize = 1_000;
+
 /// Number of a column within a query.
 pub type ColId = usize;
 
