@@ -170,3 +170,12 @@ def test_conditions_side_by_side_are_no_deeper_than_the_stack(small):
     for level in range(40):
         rows = f"(SELECT * FROM {rows} WHERE {none_of(2 + level * 900, 900)})"
     assert small.query(f"SELECT count() FROM {rows} AS a, numbers(1) AS b", max_query_size=10**7, max_ast_elements=0) == "2\n"
+
+
+def steps(first, each, n):
+    """WITH of queries that each read the one before; the last is `c{n}`."""
+    return f"WITH c0 AS (SELECT {first} FROM numbers(3)), " + ", ".join(f"c{i + 1} AS (SELECT {each} FROM c{i} AS c)" for i in range(n))
+
+
+def test_a_condition_over_deep_expressions_of_many_subqueries(small):
+    assert small.query(f"{steps('number AS x', 'c.x' + '+1' * 900 + ' AS x', 30)} SELECT x FROM c30 WHERE x > 27001") == "27002\n"

@@ -37,20 +37,24 @@ pub fn predicates(filters: &[DfExpr], named: Named<'_>) -> Vec<(Expr, Columns)> 
     let of = |filter: &DfExpr| {
         let (udf, args) = ExprUdf::of(filter).filter(|(udf, _)| udf.predicate)?;
         let mut columns = Columns::new();
-        Some((over_scan(udf, args, named, &mut columns), columns))
+        Some((over_scan(udf, args, MOST_NODES, named, &mut columns), columns))
     };
     filters.iter().filter_map(of).collect()
 }
 
-/// A call as one expression, with what its arguments are computed of.
-fn over_scan(udf: &ExprUdf, args: &[DfExpr], named: Named<'_>, columns: &mut Columns) -> Expr {
+/// A call as one expression, with what its arguments are computed of, as far as calls of `room` nodes in all lead.
+fn over_scan(udf: &ExprUdf, args: &[DfExpr], room: usize, named: Named<'_>, columns: &mut Columns) -> Expr {
     let mut known: Vec<Option<Expr>> = vec![None; args.len()];
     udf.expr.rewrite(&mut |e| {
         let ExprKind::Column(i) = e.kind else { return None };
         let arg = args.get(i)?;
         let made = || {
             let computed = ExprUdf::of(arg).filter(|(own, _)| !own.predicate && own.expr.ty == e.ty);
-            let computed = computed.map(|(own, args)| over_scan(own, args, named, columns));
+            // Asked on the way down too: the depths of the subqueries' expressions add up to more than the stack has.
+            let computed = computed.and_then(|(own, args)| {
+                let left = room.checked_sub(own.expr.nodes())?;
+                Some(over_scan(own, args, left + 1, named, columns))
+            });
             computed.filter(|own| own.nodes() <= MOST_NODES).unwrap_or_else(|| {
                 columns.push(match (arg, origin(arg)) {
                     (DfExpr::Column(c), _) => named(&c.name),
