@@ -178,4 +178,10 @@ def steps(first, each, n):
 
 
 def test_a_condition_over_deep_expressions_of_many_subqueries(small):
-    assert small.query(f"{steps('number AS x', 'c.x' + '+1' * 900 + ' AS x', 30)} SELECT x FROM c30 WHERE x > 27001") == "27002\n"
+    sums = steps("number AS x", "c.x" + "+1" * 900 + " AS x", 30)
+    assert small.query(f"{sums} SELECT x FROM c30 WHERE x > 27001", max_ast_elements=0) == "27002\n"
+
+
+def test_a_condition_does_not_double_with_each_subquery(small):
+    both = steps("number AS x, number + 1 AS y", "c.x + c.y AS x, bitXor(c.x, c.y) AS y", 24)
+    assert small.query(f"{both} SELECT count() FROM c24 WHERE x > 1", max_execution_time=10) == "3\n"

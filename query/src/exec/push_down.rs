@@ -11,6 +11,7 @@ use datafusion::logical_expr::utils::{conjunction, split_conjunction};
 use datafusion::logical_expr::{Expr as DfExpr, Extension, Filter, LogicalPlan, UserDefinedLogicalNode};
 use datafusion::optimizer::push_down_filter::PushDownFilter;
 use datafusion::optimizer::{ApplyOrder, OptimizerConfig, OptimizerRule};
+use std::collections::HashMap;
 use std::sync::Arc;
 
 /// The rule. DataFusion's would give a condition to all inputs of a node of ours, and also one that is random or may fail.
@@ -28,6 +29,9 @@ impl OptimizerRule for PushDown {
         let (conditions, below) = conditions_of(&plan);
         if are_too_many(&conditions) || has_too_many_copies(&conditions, below)? || would_leave_rows(&conditions, below)
         {
+            return Ok(Transformed::no(plan));
+        }
+        if grows_too_large(&conditions, below)? {
             return Ok(Transformed::no(plan));
         }
         if let Some(apart) = random_on_top(&conditions, below) {
@@ -52,6 +56,9 @@ fn of_plain_keys(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {
 
 /// Nodes that the copies of a condition may have in all queries of a UNION.
 const COPIED: usize = 200_000;
+
+/// Places in which conditions may read a column once they have moved below a projection.
+const MOST_READS: usize = 2_000;
 
 /// The conditions that stand on each other, and what is below them. DataFusion makes one of them, and moves it at once.
 fn conditions_of(plan: &LogicalPlan) -> (Vec<&DfExpr>, &LogicalPlan) {
@@ -86,6 +93,35 @@ fn random_on_top(conditions: &[&DfExpr], below: &LogicalPlan) -> Option<LogicalP
     let stays = |e: &&DfExpr| e.is_volatile() && (matches!(below, LogicalPlan::Aggregate(_)) || !e.any_column_refs());
     let (random, plain): (Vec<_>, _) = conditions.iter().rev().copied().flat_map(split_conjunction).partition(stays);
     (!random.is_empty()).then(|| filtered(filtered(below.clone(), plain), random))
+}
+
+/// Whether they stay above a projection, below which they would have its expressions in the places of their columns. Where two columns
+/// are each computed of both, that doubles them with each subquery.
+fn grows_too_large(conditions: &[&DfExpr], below: &LogicalPlan) -> Result<bool> {
+    let LogicalPlan::Projection(projection) = below else { return Ok(false) };
+    if conditions.is_empty() {
+        return Ok(false);
+    }
+    let mut arguments: HashMap<&str, usize> = HashMap::new();
+    for (field, e) in projection.schema.fields().iter().zip(&projection.expr) {
+        let mut columns = 0_usize;
+        e.apply(|part| {
+            columns += usize::from(matches!(part, DfExpr::Column(_)));
+            Ok(TreeNodeRecursion::Continue)
+        })?;
+        arguments.insert(field.name().as_str(), columns);
+    }
+    let (mut before, mut after) = (0_usize, 0_usize);
+    for condition in conditions {
+        condition.apply(|part| {
+            if let DfExpr::Column(column) = part {
+                before += 1;
+                after += arguments.get(column.name.as_str()).copied().unwrap_or(1);
+            }
+            Ok(TreeNodeRecursion::Continue)
+        })?;
+    }
+    Ok(after > before.max(MOST_READS))
 }
 
 /// Whether they stay above a UNION.
