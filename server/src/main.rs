@@ -104,7 +104,12 @@ fn main() -> ExitCode {
 }
 
 fn block_on(future: impl Future<Output = Result<ExitCode>>) -> Result<ExitCode> {
-    let runtime = tokio::runtime::Builder::new_multi_thread().thread_name("io").enable_all().build()?;
+    // Answers are put into their formats here, whose writers go down a type level by level.
+    let runtime = tokio::runtime::Builder::new_multi_thread()
+        .thread_name("io")
+        .thread_stack_size(run::STACK)
+        .enable_all()
+        .build()?;
     let result = runtime.block_on(future);
     runtime.shutdown_background();
     result

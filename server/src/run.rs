@@ -55,6 +55,8 @@ const _: () = assert!(FINISH.as_millis() + CLEAN_UP.as_millis() + 2 * MOMENT.as_
 /// flush any, since a flush is an entry behind those rows, and it may have less memory than this one.
 const LEFT_UNFLUSHED: u64 = LEAST_MEMORY * limits::MEMTABLE_PERCENT / 100;
 
+/// Bytes of the stack of each thread that works on a query or its answer. Only those that are touched take memory.
+pub(crate) const STACK: usize = 16 << 20;
 /// Threads of queries beside the runtime's own. Statements, requests of OTLP and evaluations keep theirs while they wait for others,
 /// so their limits together must leave some. An INSERT has a second one that waits for the rows of `input()`.
 const BLOCKING_THREADS: usize = 1024;
@@ -174,7 +176,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         .worker_threads(threads)
         .max_blocking_threads(BLOCKING_THREADS)
         .thread_name("query")
-        .thread_stack_size(16 << 20)
+        .thread_stack_size(STACK)
         .on_thread_start(|| {
             olly_env::threads::lower_priority(olly_env::threads::QUERY_NICE);
         })

@@ -185,3 +185,11 @@ def test_a_condition_over_deep_expressions_of_many_subqueries(small):
 def test_a_condition_does_not_double_with_each_subquery(small):
     both = steps("number AS x, number + 1 AS y", "c.x + c.y AS x, bitXor(c.x, c.y) AS y", 24)
     assert small.query(f"{both} SELECT count() FROM c24 WHERE x > 1", max_execution_time=10) == "3\n"
+
+
+def test_a_type_is_no_deeper_than_the_stack_of_its_writer(small):
+    def tuples(n):
+        return f"SELECT {'tuple(' * n}number{')' * n} AS x FROM numbers(1) FORMAT Parquet"
+
+    assert small.query(tuples(300)).startswith("PAR1")
+    refused(small, tuples(700), 167)

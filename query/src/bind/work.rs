@@ -31,6 +31,8 @@ const FEW_PARTS: usize = 10_000;
 const MOST_PARTS: usize = 1 << 23;
 /// Bytes of the text of a call's type, and of all types of a query's columns. Heads of formats, errors and `toTypeName` make it unasked.
 const TYPE_TEXTS: usize = 16 << 20;
+/// Levels of arrays, tuples and maps in a type: the writer of Parquet takes some 10 KiB of the stack for each.
+const DEEPEST_TYPE: usize = 400;
 /// What a part of a type, or a member of an Enum, takes in that text beside its name, about.
 const PART_TEXT: usize = 8;
 
@@ -202,6 +204,7 @@ fn parts(ty: &Type) -> usize {
 }
 
 /// Refuses types whose texts are too long together: an Enum with long names is shared however many columns or elements have it.
+/// Also one that is too deep: the calls of aliases and subqueries add up.
 pub(super) fn check_texts<'t>(types: impl IntoIterator<Item = &'t Type>) -> Result<()> {
     /// What is left of so many bytes.
     fn without(left: usize, ty: &Type) -> Option<usize> {
@@ -218,11 +221,28 @@ pub(super) fn check_texts<'t>(types: impl IntoIterator<Item = &'t Type>) -> Resu
             _ => Some(left),
         }
     }
-    if types.into_iter().try_fold(TYPE_TEXTS, without).is_some() {
-        return Ok(());
+    let mut left = TYPE_TEXTS;
+    for ty in types {
+        left = without(left, ty).ok_or_else(|| {
+            let text = format!("Query is too big: the names of its types would have more than {TYPE_TEXTS} bytes");
+            Error::new(Code::TooBigAst, text)
+        })?;
+        if levels(ty) > DEEPEST_TYPE {
+            return Err(Error::new(Code::TooDeepAst, format!("A type is nested too deep. Maximum: {DEEPEST_TYPE}")));
+        }
     }
-    let text = format!("Query is too big: the names of its types would have more than {TYPE_TEXTS} bytes");
-    Err(Error::new(Code::TooBigAst, text))
+    Ok(())
+}
+
+/// Arrays, tuples, maps and states that a type has in each other.
+fn levels(ty: &Type) -> usize {
+    match ty.base() {
+        Type::Array(item) => 1 + levels(item),
+        Type::Map(key, value) => 1 + levels(key).max(levels(value)),
+        Type::Tuple(elements) => 1 + elements.iter().map(|(_, ty)| levels(ty)).max().unwrap_or(0),
+        Type::AggregateFunction(state) => 1 + state.arguments.iter().map(levels).max().unwrap_or(0),
+        _ => 0,
+    }
 }
 
 /// Nodes that the copies of one expression may have where no binder counts them: some hundred MiB.
