@@ -307,6 +307,7 @@ impl Binder<'_> {
             asking = Some(self.left_by(plan.clone(), condition)?);
         }
         for subquery in attached {
+            self.count_step(0)?;
             let mut reads = subquery.reads();
             let known: BTreeSet<ColId> = plan.columns().iter().map(|c| c.id).collect();
             if !reads.iter().flat_map(|(_, e)| e.columns()).all(|id| known.contains(&id)) {
