@@ -86,6 +86,11 @@ impl<'a> Held<'a> {
         Held { input, memory, bytes, kept: 0, is_request: false, cancel: None }
     }
 
+    /// For one more block, which has what was held for those before.
+    pub fn again(input: &'a mut dyn Input, memory: &'a mut Reservation) -> Self {
+        Held { bytes: 0, ..Held::new(input, memory) }
+    }
+
     /// For what comes ahead of a query and stays as long: a short one takes no step of the share that all requests have.
     pub fn of_request(input: &'a mut dyn Input, memory: &'a mut Reservation) -> Self {
         Held { is_request: true, ..Held::new(input, memory) }

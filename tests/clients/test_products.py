@@ -160,6 +160,8 @@ def test_definitions_have_a_share_of_the_memory(small):
     refused(small, "CREATE TABLE w AS t", 290)
     small.query("DROP TABLE u")
     small.query("CREATE TABLE w AS t")
+
+
 def test_conditions_side_by_side_are_no_deeper_than_the_stack(small):
     def none_of(first, n):
         return " AND ".join(f"number != {i}" for i in range(first, first + n))

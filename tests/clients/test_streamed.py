@@ -1,4 +1,5 @@
 """`file` and `input` of more rows than their query has memory for."""
+import gzip
 import socket
 import urllib.parse
 
@@ -88,3 +89,22 @@ def test_input_that_is_cut_off_has_no_end(db, server, table):
         until(lambda: db.one(running) > 0, limit=30, what="the query to read")
     until(lambda: db.one(running) == 0 and server.is_idle(), limit=30, what="the end of the query")
     assert db.one("SELECT count() FROM t") == 0
+
+
+def test_a_join_keeps_a_file_that_is_its_smaller_side(db, server):
+    file = given(server, "ids.tsv", b"1000000\n" * 600_000)
+    assert db.one(f"SELECT count() FROM {file} AS f JOIN numbers(10000000) AS t ON f.n = t.number", **LITTLE) == 600_000
+
+
+def test_a_correlated_subquery_sees_the_rows_that_its_query_sees(db, server, table):
+    below = "(SELECT count() FROM numbers(3) WHERE number < r)"
+    file = given(server, "drawn.tsv", b"\\N\n" * 600_000).replace("n UInt64", "r UInt64 DEFAULT rand64() % 3")
+    assert db.one(f"SELECT countIf(r = found) FROM (SELECT r, {below} AS found FROM {file})") == 600_000
+    db.query(f"INSERT INTO t SELECT {below}, '' FROM input('r UInt8, s String') FORMAT TSV", (b"2\t" + b"x" * 1000 + b"\n") * 40_000)
+    assert db.one("SELECT sum(n) FROM t") == 80_000
+
+
+def test_the_checksum_behind_a_document_is_looked_at(db, server):
+    data = gzip.compress(b'{"meta": [{"name": "n", "type": "UInt64"}], "data": [{"n": 1}], "more": "%s"}' % (b" " * 1_000_000))
+    assert db.one(f"SELECT n FROM {given(server, 'whole.gz', data).replace('TSV', 'JSON')}") == 1
+    assert refused(db, f"SELECT n FROM {given(server, 'short.gz', data[:-8]).replace('TSV', 'JSON')}") == 271

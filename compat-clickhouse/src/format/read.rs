@@ -16,7 +16,7 @@ use super::{
 };
 use crate::block::{Block, Given};
 use crate::codec::native::Framing;
-use crate::input::Input;
+use crate::input::{Input, at_end};
 use fill::fill;
 use olly_query::engine::InsertSink;
 use olly_query::expr::copies;
@@ -459,6 +459,17 @@ impl BlockReader {
             }
         }
         Ok(None)
+    }
+
+    /// The same, but behind the last block the input is read to its end, also where a format has one of its own: only there does it
+    /// show that it was cut off, or that the checksum of its encoding is wrong.
+    pub async fn next_to_the_end(&mut self, input: &mut dyn Input) -> Result<Option<Given>> {
+        let given = self.next(input).await?;
+        while given.is_none() && !at_end(input).await? {
+            let n = input.buffered().len();
+            input.consume(n);
+        }
+        Ok(given)
     }
 
     /// One of its blocks with those of the columns that were asked for, in their order.

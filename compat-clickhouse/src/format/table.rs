@@ -74,13 +74,13 @@ pub fn columns_of(
 /// Whether the first [`most_bytes`](super::guess::InferOptions::most_bytes) of some data are too few to tell its columns, and its
 /// format where that has no `name`.
 pub fn needs_more(name: Option<&str>, head: &[u8], options: &FormatOptions, memory: &mut Reservation) -> Result<bool> {
-    let Some(name) = name else {
-        return Ok([&b"PAR1"[..], b"ORC", b"ARROW1"].iter().any(|mark| head.starts_with(mark)));
-    };
-    Ok(match input(name)?.kind {
-        Kind::Parquet | Kind::Arrow => true,
+    Ok(match name.map(input).transpose()?.map(|format| format.kind) {
+        Some(Kind::Parquet | Kind::Arrow) => true,
+        None if [&b"PAR1"[..], b"ORC", b"ARROW1"].iter().any(|mark| head.starts_with(mark)) => true,
         // Its first block tells, which may have any size.
-        Kind::Native => columns_of(name, head, options, memory).is_err_and(|e| e.code == Code::AttemptToReadAfterEof),
+        Some(Kind::Native) | None => {
+            columns_of("Native", head, options, memory).is_err_and(|e| e.code == Code::AttemptToReadAfterEof)
+        }
         _ => false,
     })
 }

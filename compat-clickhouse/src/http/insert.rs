@@ -3,9 +3,8 @@
 //! Invariant: what of a body was not given to the engine as text is read as the INSERT's data, or the request is refused.
 
 use super::request::Parameters;
-use crate::block::Given;
 use crate::format;
-use crate::input::{Held, Input, asked_for, at_end};
+use crate::input::{Held, Input, asked_for};
 use crate::service::Service;
 use async_trait::async_trait;
 use olly_query::engine::InsertSink;
@@ -95,17 +94,6 @@ impl Input for Chain<'_> {
     }
 }
 
-/// The next block. Behind the last the body is read to its end, also where a format has one of its own: only there does it show
-/// that the body was cut off, or that the checksum of its encoding is wrong.
-async fn next_block(reader: &mut format::BlockReader, input: &mut dyn Input) -> Result<Option<Given>> {
-    let given = reader.next(input).await?;
-    while given.is_none() && !at_end(input).await? {
-        let n = input.buffered().len();
-        input.consume(n);
-    }
-    Ok(given)
-}
-
 /// Reads the data of an INSERT into its sink. `prefix` bytes of `sql` did not come from `input`.
 pub(super) async fn insert(
     sink: &mut InsertSink,
@@ -133,7 +121,7 @@ pub(super) async fn insert(
         // KILL QUERY and the deadline do not wait for a sender that has paused.
         let read = tokio::select! {
             biased;
-            read = next_block(&mut reader, &mut source) => read?,
+            read = reader.next_to_the_end(&mut source) => read?,
             error = sink.cancel.ended() => return Err(error),
         };
         let Some(given) = read else { break };

@@ -53,9 +53,10 @@ pub fn decoder(
 ) -> Result<NextBlock> {
     let (mut bytes, cancel) = (Pieces::new(unpacked(file, cx, &memory)?), cx.cancel.clone());
     Ok(Box::new(move || {
+        // What the reader has asked for stays held: it may keep all of the file while nobody takes its blocks.
+        let mut source = Held::again(&mut bytes, &mut memory).until(&cancel);
         // Nothing is waited for: the disk is read by this thread.
-        let given = futures::executor::block_on(reader.next(&mut Held::new(&mut bytes, &mut memory).until(&cancel)))?;
-        memory.resize(0)?;
+        let given = futures::executor::block_on(reader.next_to_the_end(&mut source))?;
         Ok(given.map(|given| reader.in_order(given)))
     }))
 }

@@ -23,6 +23,7 @@ fn sees_order(plan: &Plan) -> bool {
             written.is_some_and(|own| own.most.is_some()) || !aggs.iter().all(|(_, call)| is_exact(call))
         }
         Plan::Sort { fetch, .. } => fetch.is_some(),
+        Plan::Batches { rows, .. } => !rows.is_repeatable(),
         Plan::Limit { .. } | Plan::Cut { .. } | Plan::LimitBy { .. } | Plan::Window { .. } | Plan::System(_) => true,
         Plan::Join { kind, .. } => matches!(kind, Join::Match { .. }),
         _ => false,

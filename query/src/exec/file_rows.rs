@@ -16,6 +16,9 @@ use olly_types::{Code, Error, Result, Type, UnixNanos, Value};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+/// What a value is expected to take in a file.
+const VALUE_BYTES: u64 = 8;
+
 /// A file as the query has found it.
 pub struct Found {
     pub name: String,
@@ -48,12 +51,20 @@ impl Batches for FileRows {
     fn open(self: Arc<Self>) -> NextBatch {
         streamed(&self.env, self.blocks())
     }
+    fn count(&self) -> Option<u64> {
+        // Files may be packed very well, and what is streamed is never few.
+        Some((self.size() / VALUE_BYTES / self.columns.len().max(1) as u64).max(1 << 19))
+    }
 }
 
 impl FileRows {
     /// The columns of its blocks.
     pub fn header(&self) -> Vec<(String, Type)> {
         self.columns.iter().cloned().chain(self.virtual_columns().map(|(name, ty)| (name.to_string(), ty))).collect()
+    }
+
+    fn size(&self) -> u64 {
+        self.found.iter().map(|own| own.size).sum()
     }
 
     /// The columns that tell of a row's file, unless that has such of its own.
@@ -70,7 +81,7 @@ impl FileRows {
 
     /// All rows, held for as long as the query goes on; None where they, or their files, have more bytes than that.
     pub fn whole(self: &Arc<Self>, most: u64) -> Result<Option<Block>> {
-        if self.found.iter().map(|own| own.size).sum::<u64>() > most {
+        if self.size() > most {
             return Ok(None);
         }
         let (mut next, mut blocks, mut held) = (self.blocks(), Vec::new(), self.env.memory.empty());

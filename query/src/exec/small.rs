@@ -26,7 +26,7 @@ pub(crate) fn gives_few(env: &QueryEnv, plan: &Plan) -> bool {
     }
 }
 
-/// How many rows a plan reads at most, where that is known. `limited`: of what has no known end, as many as its limit takes.
+/// How many rows a plan reads at most (of files: about), where that is known. `limited`: of what has no known end, as many as its limit takes.
 pub(super) fn read(env: &QueryEnv, plan: &Plan, limited: bool) -> Option<u64> {
     match plan {
         Plan::One => Some(1),

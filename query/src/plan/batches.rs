@@ -12,9 +12,13 @@ pub type NextBatch = Box<dyn FnMut() -> Result<Option<(Vec<ArrayRef>, usize)>> +
 pub trait Batches: std::fmt::Debug + Send + Sync {
     /// From the first one on. Nothing is read before it is asked for.
     fn open(self: Arc<Self>) -> NextBatch;
-    /// How many rows there are, where that is known.
+    /// About how many rows there are, where anything is known of that: a join keeps its smaller side.
     fn count(&self) -> Option<u64> {
         None
+    }
+    /// Whether a second reader is sure to get the same rows.
+    fn is_repeatable(&self) -> bool {
+        false
     }
     fn is_endless(&self) -> bool {
         false
@@ -55,6 +59,9 @@ impl Batches for Made {
     }
     fn count(&self) -> Option<u64> {
         (!self.repeats).then(|| self.batches.iter().map(|(_, rows)| *rows as u64).sum())
+    }
+    fn is_repeatable(&self) -> bool {
+        true
     }
     fn is_endless(&self) -> bool {
         self.repeats
