@@ -278,9 +278,9 @@ impl Binder<'_> {
             Column::Array(a) | Column::Const(a) => a,
             Column::Lambda(_) => return Err(Error::new(Code::BadArguments, "a lambda is no value")),
         };
-        self.work.of_expression(self.env, || {
-            Ok(Expr::literal(metered::only_value(&array, &bound.ty, &self.env.context)?, bound.ty))
-        })
+        let value = || Ok(Expr::literal(metered::only_value(&array, &bound.ty, &self.env.context)?, bound.ty.clone()));
+        // A text is shared, and as the data of `format` it is in no plan.
+        if bound.ty == Type::String { value() } else { self.work.of_expression(self.env, value) }
     }
 
     /// An argument that is a text, where it may be something else.
