@@ -126,7 +126,8 @@ impl SystemTables for Tables {
         cx: &SystemContext<'_>,
         memory: &mut Reservation,
     ) -> Result<Given> {
-        let (options, mut source) = (format_options(cx)?, Slice(data));
+        let options = FormatOptions { defaults_for_omitted_fields: true, ..format_options(cx)? };
+        let mut source = Slice(data);
         let mut input = Held::new(&mut source, memory).until(cx.cancel);
         Ok(futures::executor::block_on(format::given(name, columns, &mut input, &options))?.unwrap_or_default())
     }
@@ -167,7 +168,7 @@ impl SystemTables for Tables {
         memory: Reservation,
     ) -> Result<NextBlock> {
         let mut options = format_options(cx)?;
-        options.defaults_for_omitted_fields &= tells_omitted;
+        options.defaults_for_omitted_fields = tells_omitted;
         files::decoder(format::reader(name, columns, &options)?, file, cx, memory)
     }
 

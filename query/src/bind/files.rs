@@ -81,9 +81,10 @@ impl Binder<'_> {
         Ok((declared.map(|all| all.into_iter().map(|c| (c.name.to_string(), c.ty)).collect()), defaults))
     }
 
-    /// Whether values that some data leaves out are computed.
-    pub(super) fn fills(&self, defaults: &BTreeMap<String, String>) -> Result<bool> {
-        Ok(!defaults.is_empty() && self.settings().bool_or("input_format_defaults_for_omitted_fields", true)?)
+    /// Whether values that some data leaves out are computed. ClickHouse's reader of Values tells of them whatever the setting says.
+    pub(super) fn fills(&self, format: &str, defaults: &BTreeMap<String, String>) -> Result<bool> {
+        let is_wanted = || self.settings().bool_or("input_format_defaults_for_omitted_fields", true);
+        Ok(!defaults.is_empty() && (format.eq_ignore_ascii_case("Values") || is_wanted()?))
     }
 
     /// The function `file(path[, default])`: all that a file holds.
@@ -137,7 +138,7 @@ impl Binder<'_> {
         }
         // The statement would read its own rows, or find that it has emptied the file.
         let is_written = found.iter().any(|own| Some((own.size, own.changed)) == self.written_file.get());
-        let (fills, shown) = (self.fills(&file.defaults)?, columns.len());
+        let (fills, shown) = (self.fills(&format, &file.defaults)?, columns.len());
         let (env, settings) = (Arc::clone(self.env), settings.as_ref().clone());
         let rows = Arc::new(FileRows { env, settings, file, found, format, columns, keys, fills });
         let rows = match rows.whole(if is_written { u64::MAX } else { DataRows::FEW_BYTES })? {

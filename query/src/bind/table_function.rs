@@ -232,7 +232,7 @@ impl Binder<'_> {
         let context = SystemContext { is_stored, ..self.env.system_context(&settings) };
         let described = structure.filter(|_| name.eq_ignore_ascii_case("Values") && defaults.is_empty());
         let mut held = self.env.memory.reserve(0)?;
-        let read = if self.fills(&defaults)? {
+        let read = if self.fills(&name, &defaults)? {
             let given = system.given(&name, (&*data, &wanted), &context, &mut held)?;
             crate::insert::with_defaults(self.env, &given, &wanted, &defaults)
         } else {
