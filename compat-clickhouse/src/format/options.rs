@@ -16,7 +16,7 @@ use super::rule::Rule;
 use super::sql_insert::SqlInsertOptions;
 use super::template::Patterns;
 use olly_query::engine::Settings;
-use olly_types::text::{TextOptions, Zone};
+use olly_types::text::{DateTimeInput, TextOptions, Zone};
 use olly_types::{Code, Error, Result};
 
 /// How the columns that are asked for are found among those of Arrow or Parquet.
@@ -45,6 +45,8 @@ pub struct FormatOptions {
     pub tsv_detect_header: bool,
     pub skip_unknown_fields: bool,
     pub defaults_for_omitted_fields: bool,
+    /// `cast_string_to_date_time_mode`, unless `input_format_values_deduce_templates_of_expressions` is off: then Values casts no texts.
+    pub values_times_in_casts: Option<DateTimeInput>,
     /// `input_format_force_null_for_omitted_fields`
     pub omitted_as_null: bool,
     pub native_types: NativeTypes,
@@ -129,6 +131,7 @@ impl Default for FormatOptions {
             tsv_detect_header: true,
             skip_unknown_fields: true,
             defaults_for_omitted_fields: true,
+            values_times_in_casts: Some(DateTimeInput::BestEffort),
             omitted_as_null: false,
             native_types: NativeTypes::Any,
             binary_sizes: Sizes { string: 1 << 30, array: 1 << 30 },
@@ -222,6 +225,9 @@ impl FormatOptions {
             skip_unknown_fields: s.bool_or("input_format_skip_unknown_fields", d.skip_unknown_fields)?,
             defaults_for_omitted_fields: s
                 .bool_or("input_format_defaults_for_omitted_fields", d.defaults_for_omitted_fields)?,
+            values_times_in_casts: s
+                .bool_or("input_format_values_deduce_templates_of_expressions", true)?
+                .then(|| s.times_in_casts()),
             omitted_as_null: s.bool_or("input_format_force_null_for_omitted_fields", d.omitted_as_null)?,
             native_types: NativeTypes::read(s)?,
             binary_sizes: Sizes {

@@ -390,7 +390,8 @@ fn kind(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Resu
             Box::new(parser.ignoring_spaces(format.name.contains("IgnoreSpaces")))
         }
         Form::Values => {
-            let rows = ValuesInput::of_literals(columns, &options.text, options.defaults_for_omitted_fields);
+            let (by_table, times) = (options.defaults_for_omitted_fields, options.values_times_in_casts);
+            let rows = ValuesInput::of_literals(columns, &options.text, by_table, times);
             return Ok(Kind::Values(ValuesFeeder::new(rows)));
         }
         Form::Json { compact, .. } => Box::new(json_read::Json::new(columns, compact)),

@@ -263,11 +263,7 @@ impl Settings {
                 Some("throw") => crate::func::BehindTimes::Fails,
                 _ => crate::func::BehindTimes::Wraps,
             },
-            times_in_casts: match self.get("cast_string_to_date_time_mode") {
-                Some("basic") => olly_types::text::DateTimeInput::Basic,
-                Some("best_effort_us") => olly_types::text::DateTimeInput::BestEffortUs,
-                _ => olly_types::text::DateTimeInput::BestEffort,
-            },
+            times_in_casts: self.times_in_casts(),
             own_error_codes: self.bool_or("allow_custom_error_code_in_throwif", false)?,
             addresses_or_default: self.bool_or("cast_ipv4_ipv6_default_on_conversion_error", false)?,
             implicit_select: self.bool_or("implicit_select", false)?,

@@ -8,6 +8,15 @@ use olly_types::{Code, Error, Result};
 const MOST_DIGITS: u64 = 100;
 
 impl Settings {
+    /// The notations of times that CAST reads.
+    pub fn times_in_casts(&self) -> DateTimeInput {
+        match self.get("cast_string_to_date_time_mode") {
+            Some("basic") => DateTimeInput::Basic,
+            Some("best_effort_us") => DateTimeInput::BestEffortUs,
+            _ => DateTimeInput::BestEffort,
+        }
+    }
+
     /// What the settings of formats say of each value's text.
     ///
     /// # Errors

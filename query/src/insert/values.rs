@@ -91,13 +91,25 @@ impl ValuesInput {
         Ok(Self::of(fields, columns, env.settings.bool_or("input_format_defaults_for_omitted_fields", true)?))
     }
 
-    /// For data outside of an INSERT, in which an expression is an error (6).
-    pub fn of_literals(columns: &[(String, Type)], options: &TextOptions, by_table: bool) -> ValuesInput {
+    /// For data outside of an INSERT, in which an expression is an error (6). `times_in_casts`: how a time is read that
+    /// `basic` does not read; None where nothing is cast.
+    pub fn of_literals(
+        columns: &[(String, Type)],
+        options: &TextOptions,
+        by_table: bool,
+        times_in_casts: Option<DateTimeInput>,
+    ) -> ValuesInput {
         let (time_zone, formats) =
             (options.zone.name().into(), Arc::new(TextOptions { dates_alone: false, ..options.clone() }));
-        let context = EvalContext { time_zone, formats, ..crate::expr::empty_context() };
-        let scalars = Scalars::default();
-        Self::of(Fields { env: None, context, converts_texts: true, has_templates: false, scalars }, columns, by_table)
+        let mut context = EvalContext { time_zone, formats, ..crate::expr::empty_context() };
+        context.modes.times_in_casts = times_in_casts.unwrap_or_default();
+        if options.times_in_range {
+            context.modes.behind_times = crate::func::BehindTimes::Fails;
+        }
+        // A time without its year is of this one.
+        context.now.0 = options.now_seconds.saturating_mul(1_000_000_000);
+        let (has_templates, scalars) = (times_in_casts.is_some(), Scalars::default());
+        Self::of(Fields { env: None, context, converts_texts: true, has_templates, scalars }, columns, by_table)
     }
 
     fn of(fields: Fields, columns: &[(String, Type)], by_table: bool) -> ValuesInput {
