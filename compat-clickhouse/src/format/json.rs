@@ -8,7 +8,9 @@ use olly_types::{Result, Type};
 
 /// A value, or its text in quotes.
 pub(super) fn value(p: &Printer<'_>, row: usize, strings: bool, pretty: Option<usize>, out: &mut Vec<u8>) {
-    if strings {
+    if strings && p.options().ascii_null && p.is_null(row) {
+        out.extend_from_slice(b"\"NULL\"");
+    } else if strings {
         let mut text = Vec::new();
         p.write(row, Style::Raw, &mut text);
         write_json_string(&text, p.options().json_escape_forward_slashes, out);

@@ -32,6 +32,7 @@ impl Settings {
             dates_alone: false,
             times_in_range: self.get("date_time_overflow_behavior") == Some("throw"),
             times_as_ticks: self.bool_or("input_format_read_datetime_number_as_raw_value", false)?,
+            ascii_null: self.get("output_format_pretty_grid_charset") == Some("ASCII"),
             zone,
             now_seconds,
             date_time_output: match self.get("date_time_output_format") {

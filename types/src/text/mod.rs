@@ -134,6 +134,8 @@ pub struct TextOptions {
     pub times_in_range: bool,
     /// `input_format_read_datetime_number_as_raw_value`: a time without quotes is a whole number of its ticks, not of seconds.
     pub times_as_ticks: bool,
+    /// `output_format_pretty_grid_charset = 'ASCII'`: JSONStrings and its kin write `NULL`, not `ᴺᵁᴸᴸ`.
+    pub ascii_null: bool,
 }
 
 impl TextOptions {
@@ -209,6 +211,7 @@ impl Default for TextOptions {
             padded_ipv6: false,
             times_in_range: false,
             times_as_ticks: false,
+            ascii_null: false,
         }
     }
 }
