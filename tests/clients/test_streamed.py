@@ -1,5 +1,6 @@
 """`file` and `input` of more rows than their query has memory for."""
 import gzip
+import re
 import socket
 import urllib.parse
 
@@ -79,6 +80,14 @@ def test_errors_of_much_input_are_told(db, table):
     assert refused(db, f"INSERT INTO t SELECT max(throwIf(n = 39000)), '' FROM {INPUT} FORMAT TSV", body=data) == 395
     assert refused(db, f"INSERT INTO t SELECT count(), '' FROM {INPUT} FORMAT TSV", body=data + b"x\n") == 27
     assert db.one("SELECT count() FROM t") == 0
+
+
+def test_input_that_fails_tells_all_that_it_has_stored(db, server, table):
+    with pytest.raises(QueryError) as failure:
+        db.query(f"INSERT INTO t SELECT * FROM {INPUT} FORMAT TSV", lines(33_000) + b"x\n")
+    told = re.search(r"(\d+) rows of this INSERT were stored before", failure.value.body)
+    until(server.is_idle, limit=30, what="the end of all writes")
+    assert (failure.value.code, db.one("SELECT count() FROM t")) == (27, int(told[1]) if told else 0)
 
 
 def test_input_that_is_cut_off_has_no_end(db, server, table):

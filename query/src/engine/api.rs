@@ -220,6 +220,8 @@ pub trait BlockSink: Send {
     async fn write(&mut self, given: Given) -> Result<()>;
     /// Everything written is durable and visible when this returns: (rows, bytes).
     async fn finish(&mut self) -> Result<(u64, u64)>;
+    /// In place of `finish`: nothing more is stored once this has returned. For sinks that write between their calls.
+    async fn stop(&mut self) {}
 }
 
 /// An INSERT that waits for its rows. Dropping it before `finish` leaves what was written in full blocks already.
@@ -277,18 +279,24 @@ impl InsertSink {
     /// Takes rows; columns by name, in any order; omitted ones get their defaults.
     pub async fn write(&mut self, given: Given) -> Result<()> {
         let result = self.sink.write(given).await;
-        result.inspect_err(|e| self.fail(e))
+        if let Err(e) = &result {
+            self.fail(e).await;
+        }
+        result
     }
-    /// Tells the query log of an error that ends it, such as one in its data. Until it fails or ends it stays in the process list.
-    pub fn fail(&mut self, e: &Error) {
+    /// Tells the query log of an error that ends it, such as one in its data, once nothing more is stored. Until it fails or ends
+    /// it stays in the process list.
+    pub async fn fail(&mut self, e: &Error) {
+        self.sink.stop().await;
         if let Some(f) = self.finish.take() {
             f.done(Err(e.clone()));
         }
     }
     /// [`InsertSink::finish`] where all its data was `read`, else [`InsertSink::fail`].
     pub async fn end(mut self, read: Result<()>) -> Result<(u64, u64)> {
-        read.inspect_err(|e| self.fail(e))?;
-        self.finish().await
+        let Err(e) = read else { return self.finish().await };
+        self.fail(&e).await;
+        Err(e)
     }
     /// Returns when every row is durable and visible: (rows, bytes).
     pub async fn finish(mut self) -> Result<(u64, u64)> {

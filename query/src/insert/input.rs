@@ -164,4 +164,11 @@ impl BlockSink for InputSink {
         let counters = &self.env.counters;
         Ok((counters.written_rows.load(Ordering::Relaxed), counters.written_bytes.load(Ordering::Relaxed)))
     }
+    async fn stop(&mut self) {
+        let State::Running(sender, query) = std::mem::replace(&mut self.state, State::Ended) else { return };
+        self.env.cancel.cancel();
+        drop(sender);
+        // Rows that it is writing must not appear behind the answer, which counts them. Its own error only follows from ours.
+        let _ = query.await;
+    }
 }

@@ -1,5 +1,6 @@
 //! INSERT over a connection: rows in the query's text, or Data packets that are acknowledged one by one.
 
+use super::waiting::was_cancelled;
 use super::{After, Connection};
 use crate::block::Block;
 use crate::format;
@@ -12,6 +13,13 @@ use olly_types::{Code, Error, Result};
 use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
 use tokio::io::AsyncWrite;
+
+/// Takes away the sink of an INSERT that has failed, once it stores nothing more.
+async fn give_up(sink: &mut Option<InsertSink>, e: &Error) {
+    if let Some(mut open) = sink.take() {
+        open.fail(e).await;
+    }
+}
 
 impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
     /// Takes the rows of an INSERT: from the query's text, or as blocks.
@@ -53,7 +61,10 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         self.flush().await?;
         let mut sink = Some(sink);
         let after = self.blocks(&mut sink, (events, started), &types, compressed).await;
-        after.inspect_err(|e| sink.iter_mut().for_each(|open| open.fail(e)))
+        if let Err(e) = &after {
+            give_up(&mut sink, e).await;
+        }
+        after
     }
 
     /// Takes Data packets up to the empty one. The sink is taken away when the INSERT has ended.
@@ -77,7 +88,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 None => None,
             };
             if let Some(error) = ended {
-                *sink = None;
+                give_up(sink, &error).await;
                 self.fail(&counters.told(error)).await?;
             }
             // The exception was the INSERT's last answer. Who has heard it may send no more blocks, and an end of the stream for its
@@ -91,7 +102,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             match id {
                 client::DATA => {}
                 client::CANCEL => {
-                    *sink = None;
+                    give_up(sink, &was_cancelled()).await;
                     self.out.push(server::END_OF_STREAM);
                     self.flush().await?;
                     return Ok(After::Go);
@@ -142,8 +153,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                         self.flush().await?;
                     }
                     Err(e) => {
-                        open.fail(&e);
-                        *sink = None;
+                        give_up(sink, &e).await;
                         self.fail(&counters.told(e)).await?;
                     }
                 }
@@ -168,7 +178,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             block = &mut read => return Ok((block?, None)),
             error = cancel.ended() => error,
         };
-        *sink = None;
+        give_up(sink, &error).await;
         Ok((read.await?, Some(error)))
     }
 
