@@ -5,12 +5,15 @@
 use olly_query::engine::files::{Files, MoreBytes};
 use olly_types::{Code, Error, Result, UnixNanos};
 use std::io::{ErrorKind, Read, Write};
+use std::os::unix::fs::FileExt;
 use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 use std::time::UNIX_EPOCH;
 
 /// Bytes that are read of a file at once.
 const PIECE: u64 = 256 << 10;
+/// Those at the end of a piece that are read again with the next one, to see that it is of the same file.
+const OVERLAP: usize = 16 << 10;
 
 #[derive(Debug)]
 pub struct UserFiles(PathBuf);
@@ -112,15 +115,25 @@ impl Files for UserFiles {
     fn open(&self, name: &str) -> Result<MoreBytes> {
         let path = self.resolve(name)?;
         let file = std::fs::File::open(&path).map_err(|e| failed(&path, &e))?;
-        let mut left = file.metadata().map_err(|e| failed(&path, &e))?.len();
+        let size = file.metadata().map_err(|e| failed(&path, &e))?.len();
+        let (mut at, mut before) = (0, Vec::new());
         Ok(Box::new(move |out| {
-            let wanted = left.min(PIECE);
-            let read = (&file).take(wanted).read_to_end(out).map_err(|e| failed(&path, &e))?;
-            if (read as u64) < wanted {
-                let text = format!("File {} was cut short while it was read", path.display());
-                return Err(Error::new(Code::CannotReadAllData, text));
+            let (from, wanted) = (out.len(), PIECE.min(size - at));
+            out.resize(from + wanted as usize, 0);
+            let piece = out.get_mut(from..).unwrap_or_default();
+            // Its time would also change by rows that are appended, which do no harm.
+            let mut again = vec![0; before.len()];
+            let read =
+                file.read_exact_at(piece, at).and_then(|()| file.read_exact_at(&mut again, at - before.len() as u64));
+            match read {
+                Err(e) if e.kind() != ErrorKind::UnexpectedEof => return Err(failed(&path, &e)),
+                Ok(()) if again == before => {}
+                _ => {
+                    let text = format!("File {} was cut short or written anew while it was read", path.display());
+                    return Err(Error::new(Code::CannotReadAllData, text));
+                }
             }
-            left -= wanted;
+            (at, before) = (at + wanted, piece.rchunks(OVERLAP).next().unwrap_or_default().to_vec());
             Ok(wanted > 0)
         }))
     }

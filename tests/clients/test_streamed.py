@@ -1,5 +1,7 @@
 """`file` and `input` of more rows than their query has memory for."""
+import contextlib
 import gzip
+import http.client
 import re
 import socket
 import urllib.parse
@@ -117,3 +119,18 @@ def test_the_checksum_behind_a_document_is_looked_at(db, server):
     data = gzip.compress(b'{"meta": [{"name": "n", "type": "UInt64"}], "data": [{"n": 1}], "more": "%s"}' % (b" " * 1_000_000))
     assert db.one(f"SELECT n FROM {given(server, 'whole.gz', data).replace('TSV', 'JSON')}") == 1
     assert refused(db, f"SELECT n FROM {given(server, 'short.gz', data[:-8]).replace('TSV', 'JSON')}") == 271
+
+
+def test_a_file_that_is_written_anew_while_it_is_read_is_an_error(db, server):
+    data = lines(100_000)
+    file = given(server, "anew.tsv", data).replace("n UInt64", "n UInt64, s String")
+    with contextlib.closing(server.client()) as reader:
+        reader.send(f"SELECT * FROM {file}")
+        response = reader.connection.getresponse()
+        response.read(1000)
+        given(server, "anew.tsv", data.replace(b"x", b"y"))
+        try:
+            rest = response.read()
+        except http.client.IncompleteRead as cut:
+            rest = cut.partial
+    assert b"written anew while it was read" in rest and b"yyy" not in rest

@@ -13,7 +13,7 @@ pub trait Files: Send + Sync + std::fmt::Debug {
     /// Size and last change; None: there is no such file.
     fn look(&self, name: &str) -> Result<Option<(u64, UnixNanos)>>;
     fn read(&self, name: &str) -> Result<Vec<u8>>;
-    /// The bytes that it has now, piece by piece. Error 33 where it is cut short meanwhile.
+    /// The bytes that it has now, piece by piece. Error 33 where it is cut short or written anew meanwhile.
     fn open(&self, name: &str) -> Result<MoreBytes>;
     /// Its first bytes, so many at most.
     fn head(&self, name: &str, bytes: u64) -> Result<Vec<u8>>;
