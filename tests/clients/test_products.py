@@ -195,3 +195,30 @@ def test_a_type_is_no_deeper_than_the_stack_of_its_writer(small):
 
     assert small.query(tuples(300)).startswith("PAR1")
     refused(small, tuples(700), 167)
+
+
+def doubled(rows="numbers(3)"):
+    return steps("number AS x", "c.x + c.x AS x", 30).replace("numbers(3)", rows)
+
+
+def test_what_is_followed_down_to_a_scan_does_not_grow_with_each_subquery(small):
+    sums = steps("number AS x", "c.x" + "+1" * 900 + " AS x", 90)
+    assert small.query(f"{sums} SELECT x FROM c90 ORDER BY x LIMIT 1", max_ast_elements=0) == "81000\n"
+    assert small.query(f"{doubled()} SELECT x FROM c30 ORDER BY x DESC LIMIT 1", max_execution_time=5) == f"{2**31}\n"
+    small.query("CREATE TABLE t ENGINE = MergeTree PARTITION BY number ORDER BY () AS SELECT number FROM numbers(3)")
+    assert small.query(f"{doubled('t')} SELECT max(x) FROM c30", max_partitions_to_read=5, max_execution_time=5) == f"{2**31}\n"
+
+
+def test_a_condition_that_has_to_go_below_subqueries_is_refused_where_they_double_it(small):
+    totals = doubled("(SELECT number FROM numbers(3) GROUP BY number WITH TOTALS)")
+    refused(small, f"{totals} SELECT x FROM c30 WHERE x > 1", 168, max_execution_time=5)
+    small.query("CREATE TABLE t ENGINE = ReplacingMergeTree ORDER BY number AS SELECT number FROM numbers(3)")
+    small.query(f"CREATE VIEW v AS {doubled('t FINAL')} SELECT x FROM c30")
+    small.query("CREATE TABLE m (x UInt64) ENGINE = Merge(default, '^v$')")
+    refused(small, "SELECT x FROM m FINAL PREWHERE x > 1", 168, max_execution_time=5)
+
+
+def test_joins_are_not_told_a_long_column_once_for_each_condition(small):
+    rows = f"(SELECT greatest({times('a.number', 900)}) AS x FROM numbers(3) AS a JOIN numbers(3) AS b ON a.number = b.number)"
+    conditions = " AND ".join(f"x != {i}" for i in range(1, 8000))
+    assert small.query(f"SELECT count() FROM {rows} WHERE {conditions}", max_ast_elements=0) == "1\n"

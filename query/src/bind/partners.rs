@@ -7,7 +7,7 @@
 use super::Binder;
 use super::common_terms::{is_safe_key, with_common_keys};
 use super::join_on::{equality, ids, within};
-use super::select::with;
+use super::work::{GAINED, substituted};
 use crate::expr::{Expr, ExprKind, ValueSet, may_fail};
 use crate::plan::{Alternative, Col, ColId, Join, Nulls, Pick, Plan};
 use crate::typing::are_exact;
@@ -107,7 +107,12 @@ impl Binder<'_> {
     fn tell(&self, plan: &mut Plan, mut conditions: Vec<Expr>) -> Result<()> {
         conditions.retain(|e| e.deterministic() && e.nodes() <= MOST_NODES);
         if let Some((input, exprs)) = below(plan) {
-            return self.tell(input, conditions.iter().map(|e| with(e, exprs)).collect());
+            let share = GAINED / conditions.len().max(1);
+            let lowered = |e: Expr| {
+                let most = e.nodes().max(share).min(MOST_NODES);
+                substituted(e, exprs, most)
+            };
+            return self.tell(input, conditions.into_iter().filter_map(lowered).collect());
         }
         if matches!(plan, Plan::Join { kind: Join::Cross, .. }) {
             *plan = connected(replace(plan, Plan::One), &conditions);

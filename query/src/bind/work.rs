@@ -6,9 +6,11 @@
 use super::Binder;
 use crate::exec::QueryEnv;
 use crate::expr::{Expr, ExprKind};
+use crate::plan::{Col, ColId};
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::cell::{Cell, RefCell};
+use std::collections::HashMap;
 
 /// Nodes after which the query's end and memory are looked at.
 const LOOK: usize = 256;
@@ -244,6 +246,27 @@ fn levels(ty: &Type) -> usize {
         _ => 0,
     }
 }
+
+/// An expression over a list's columns as one over the list's input; None where that would have more than `most` nodes, or be too deep.
+/// Asked before it is made: each subquery of a chain may double it. It is taken, so that who goes down a plan holds one at a time.
+pub(crate) fn substituted(e: Expr, list: &[(Col, Expr)], most: usize) -> Option<Expr> {
+    /// Nodes and levels, with those that are known in the places of columns.
+    fn size(e: &Expr, known: &HashMap<ColId, (usize, usize)>) -> (usize, usize) {
+        if let Some(own) = e.as_column().and_then(|id| known.get(&id)) {
+            return *own;
+        }
+        let below = e.children().iter().map(|child| size(child, known));
+        below.fold((1, 1), |(nodes, depth), (more, own)| (nodes + more, depth.max(own + 1)))
+    }
+    let read = e.columns();
+    let values = list.iter().filter(|(c, _)| read.binary_search(&c.id).is_ok());
+    let known: HashMap<ColId, (usize, usize)> = values.map(|(c, own)| (c.id, size(own, &HashMap::new()))).collect();
+    let (nodes, depth) = size(&e, &known);
+    (nodes <= most && depth <= DEEPEST).then(|| super::select::with(&e, list))
+}
+
+/// Nodes that the conditions of one clause may gain together where they are [`substituted`].
+pub(super) const GAINED: usize = 200_000;
 
 /// Nodes that the copies of one expression may have where no binder counts them: some hundred MiB.
 const COPIED: usize = 2_000_000;

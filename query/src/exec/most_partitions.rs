@@ -7,6 +7,7 @@ use super::QueryEnv;
 use super::demanded::{Index, follows_key};
 use super::prune::{self, Columns, Named};
 use super::unread::{met, over_batch};
+use crate::bind::substituted;
 use crate::engine::Settings;
 use crate::expr::{Expr, internal};
 use crate::insert::Touched;
@@ -199,20 +200,23 @@ pub fn note_groups(env: &Arc<QueryEnv>, input: &Plan, keys: &[(Col, Expr)], aggs
         }
     }
     let keys: Vec<Expr> = keys.iter().map(|(_, e)| e.clone()).collect();
-    note_summary(env, input, &keys, &extremes)
+    note_summary(env, input, keys, extremes)
 }
 
 /// The same of counts, and of `min` and `max` of `extremes`.
-fn note_summary(env: &Arc<QueryEnv>, input: &Plan, keys: &[Expr], extremes: &[Expr]) -> Result<()> {
+fn note_summary(env: &Arc<QueryEnv>, input: &Plan, keys: Vec<Expr>, extremes: Vec<Expr>) -> Result<()> {
     let is_count = keys.is_empty() && extremes.is_empty();
     match input {
         Plan::Filter { input, .. } => note_summary(env, input, keys, extremes),
-        Plan::Union { inputs, .. } if is_count => inputs.iter().try_for_each(|own| note_summary(env, own, &[], &[])),
+        Plan::Union { inputs, .. } if is_count => {
+            inputs.iter().try_for_each(|own| note_summary(env, own, Vec::new(), Vec::new()))
+        }
         Plan::Project { input, exprs } | Plan::Extend { input, exprs } => {
-            let made = |e: &Expr| exprs.iter().find(|(c, _)| e.as_column() == Some(c.id));
-            let lowered = |e: &Expr| e.rewrite(&mut |part| made(part).map(|(_, own)| own.clone()));
-            let below = |all: &[Expr]| all.iter().map(lowered).collect::<Vec<_>>();
-            note_summary(env, input, &below(keys), &below(extremes))
+            let below = |all: Vec<Expr>| -> Option<Vec<Expr>> {
+                all.into_iter().map(|e| substituted(e, exprs, super::unread::MOST_NODES)).collect()
+            };
+            let (Some(keys), Some(extremes)) = (below(keys), below(extremes)) else { return Ok(()) };
+            note_summary(env, input, keys, extremes)
         }
         Plan::Scan(scan) => {
             let mut scan = scan.borrow_mut();

@@ -7,6 +7,7 @@ use super::QueryEnv;
 use super::demanded::{Index, follows_key};
 use super::limits::Limit;
 use super::prune::Columns;
+use crate::bind::substituted;
 use crate::expr::{Expr, ExprKind, eval};
 use crate::func::{Column, EvalContext, meeting};
 use crate::plan::Plan;
@@ -20,14 +21,16 @@ use std::sync::atomic::{AtomicU64, Ordering};
 /// Rows of a granule here.
 const GRANULE: u64 = 8192;
 
+/// Nodes of an expression that is followed down to a scan, to be compared with the keys of its table.
+pub(super) const MOST_NODES: usize = 1_000;
+
 /// Marks the scan below a sort of the first `rows` as [cut by its key](crate::plan::Scan::is_cut_by_key), if `order` follows that. Only
 /// beside a limit, where it matters.
-pub fn note_first_rows(env: &Arc<QueryEnv>, input: &Plan, order: &Expr, rows: usize) -> Result<()> {
+pub fn note_first_rows(env: &Arc<QueryEnv>, input: &Plan, order: Expr, rows: usize) -> Result<()> {
     match input {
         Plan::Filter { input, .. } => note_first_rows(env, input, order, rows),
         Plan::Project { input, exprs } | Plan::Extend { input, exprs } => {
-            let made = |e: &Expr| exprs.iter().find(|(c, _)| matches!(e.kind, ExprKind::Column(id) if id == c.id));
-            note_first_rows(env, input, &order.rewrite(&mut |e| made(e).map(|(_, e)| e.clone())), rows)
+            substituted(order, exprs, MOST_NODES).map_or(Ok(()), |order| note_first_rows(env, input, order, rows))
         }
         Plan::Scan(scan) => {
             let mut scan = scan.borrow_mut();

@@ -522,7 +522,7 @@ impl<'a> Lower<'a> {
 
     fn sort(&self, input: &Plan, keys: &[SortKey], fetch: Option<usize>) -> Result<LogicalPlan> {
         if let (Some(rows), [first, ..]) = (fetch, keys) {
-            note_first_rows(self.env, input, &first.expr, rows)?;
+            note_first_rows(self.env, input, first.expr.clone(), rows)?;
         }
         let plan = self.plan(input)?;
         let plan = if fetch.is_none() { self.kept(plan, Limited::Sort)? } else { plan };

@@ -2,6 +2,7 @@
 
 use super::{Binder, Scope};
 use crate::bind::case::flag;
+use crate::bind::work::{GAINED, substituted};
 use crate::bind::{Clause, Source, Target, marks};
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, ColId, Join, Pick, Plan};
@@ -63,7 +64,8 @@ impl Binder<'_> {
         let early = !self.settings().bool_or("apply_prewhere_after_final", false)?;
         let is_final = self.reads_final(sel, &read, s)?;
         *table = if early && (is_folded(&rows, &predicate.columns()) || is_final && is_folded_below(&rows)) {
-            before_final(rows, predicate)?
+            let most = predicate.nodes() + GAINED;
+            before_final(rows, predicate, most)?
         } else if !joined && s.sources.iter().any(|only| only.totals.is_some()) {
             filter_groups(rows, predicate, "PREWHERE", s)?
         } else {
@@ -250,7 +252,7 @@ fn grouped(plan: &Plan) -> Option<&Plan> {
 }
 
 /// A table with a condition on its rows as they are before FINAL, wherever that is done.
-fn before_final(plan: Plan, condition: Expr) -> Result<Plan> {
+fn before_final(plan: Plan, condition: Expr, most: usize) -> Result<Plan> {
     if is_folded(&plan, &condition.columns()) {
         return before_folding(plan, condition);
     }
@@ -260,18 +262,21 @@ fn before_final(plan: Plan, condition: Expr) -> Result<Plan> {
     }
     Ok(match plan {
         Plan::Union { inputs, columns } => {
-            let inputs = inputs.into_iter().map(|own| before_final(own, condition.clone())).collect::<Result<_>>()?;
+            let inputs =
+                inputs.into_iter().map(|own| before_final(own, condition.clone(), most)).collect::<Result<_>>()?;
             Plan::Union { inputs, columns }
         }
         Plan::Project { input, exprs } => {
-            Plan::Project { input: before_final(*input, with(&condition, &exprs))?.into(), exprs }
+            Plan::Project { input: before_final(*input, lowered(condition, &exprs, most)?, most)?.into(), exprs }
         }
         Plan::Extend { input, exprs } => {
-            Plan::Extend { input: before_final(*input, with(&condition, &exprs))?.into(), exprs }
+            Plan::Extend { input: before_final(*input, lowered(condition, &exprs, most)?, most)?.into(), exprs }
         }
-        Plan::Filter { input, predicate } => Plan::Filter { input: before_final(*input, condition)?.into(), predicate },
+        Plan::Filter { input, predicate } => {
+            Plan::Filter { input: before_final(*input, condition, most)?.into(), predicate }
+        }
         Plan::ArrayJoin { input, arrays, lengths } if input.has_all(&condition.columns()) => {
-            Plan::ArrayJoin { input: before_final(*input, condition)?.into(), arrays, lengths }
+            Plan::ArrayJoin { input: before_final(*input, condition, most)?.into(), arrays, lengths }
         }
         other => filter(other, condition, "PREWHERE")?,
     })
@@ -302,87 +307,103 @@ pub(super) fn filter_groups(mut plan: Plan, predicate: Expr, place: &str, s: &Sc
         return Err(Error::unsupported(format!("{place} above this JOIN of a subquery WITH TOTALS")));
     }
     let all = predicate.operands("and");
-    let (of_keys, others): (Vec<&Expr>, Vec<&Expr>) = all.into_iter().partition(|e| over_keys(&plan, e).is_some());
+    let (share, mut of_keys, mut others) = (GAINED / all.len().max(1), Vec::new(), Vec::new());
+    for e in all {
+        let most = e.nodes() + share;
+        if keys_decide(&plan, e.clone(), most)? { of_keys.push((e, most)) } else { others.push(e) }
+    }
     for e in others {
         plan = filter(plan, e.clone(), place)?;
     }
-    for e in of_keys {
-        plan = below_groups(plan, e.clone());
+    for (e, most) in of_keys {
+        plan = below_groups(plan, e.clone(), most)?;
     }
     Ok(plan)
 }
 
-/// A condition on a plan's rows as one on the rows that its groups are made of, where their keys decide it.
-fn over_keys(plan: &Plan, e: &Expr) -> Option<Expr> {
+/// A condition that has to go below a list of columns, where it may have `most` nodes.
+fn lowered(e: Expr, exprs: &[(Col, Expr)], most: usize) -> Result<Expr> {
+    let text = "Query is too big: a condition with the expressions of its subqueries in the places of their columns";
+    substituted(e, exprs, most).ok_or_else(|| Error::new(Code::TooBigAst, text))
+}
+
+/// Whether the keys of a plan's groups decide a condition on its rows.
+fn keys_decide(plan: &Plan, e: Expr, most: usize) -> Result<bool> {
     match plan {
-        Plan::Project { input, exprs } | Plan::Extend { input, exprs } => over_keys(input, &with(e, exprs)),
+        Plan::Project { input, exprs } | Plan::Extend { input, exprs } => {
+            keys_decide(input, lowered(e, exprs, most)?, most)
+        }
         // HAVING, before or behind the totals.
-        Plan::Totals { input, .. } if matches!(**input, Plan::Filter { .. }) => None,
-        Plan::Filter { input, .. } if matches!(**input, Plan::Totals { .. }) => None,
+        Plan::Totals { input, .. } if matches!(**input, Plan::Filter { .. }) => Ok(false),
+        Plan::Filter { input, .. } if matches!(**input, Plan::Totals { .. }) => Ok(false),
         Plan::Sort { input, fetch: None, .. }
         | Plan::Filter { input, .. }
         | Plan::Distinct { input }
         | Plan::Totals { input, .. }
         | Plan::ArrayJoin { input, .. }
         | Plan::Join { left: input, kind: Join::Left | Join::Match { pick: Pick::First, outer: true }, .. } => {
-            over_keys(input, e)
+            keys_decide(input, e, most)
         }
         // Whole partitions come or go, and so do all rows of a key of LIMIT BY. ClickHouse stops at one that skips rows.
-        Plan::LimitBy { cut, .. } if !matches!(cut.ahead(), Some((0, _))) => None,
+        Plan::LimitBy { cut, .. } if !matches!(cut.ahead(), Some((0, _))) => Ok(false),
         Plan::Window { input, partition: keys, .. } | Plan::LimitBy { input, keys, .. } => {
             let is_key = |id: &ColId| keys.iter().any(|key| key.as_column() == Some(*id));
-            if e.columns().iter().all(is_key) { over_keys(input, e) } else { None }
+            Ok(e.columns().iter().all(is_key) && keys_decide(input, e, most)?)
         }
-        Plan::Union { inputs, .. } => inputs.iter().find_map(|own| over_keys(own, e)),
+        Plan::Union { inputs, .. } => {
+            inputs.iter().try_fold(false, |any, own| Ok(any || keys_decide(own, e.clone(), most)?))
+        }
         Plan::Aggregate { keys, sets: None, .. } => {
             let known = |id: &usize| keys.iter().any(|(c, _)| c.id == *id);
             let columns = e.columns();
-            (e.deterministic() && !columns.is_empty() && columns.iter().all(known)).then(|| with(e, keys))
+            Ok(e.deterministic() && !columns.is_empty() && columns.iter().all(known))
         }
-        _ => None,
+        _ => Ok(false),
     }
 }
 
 /// The plan with such a condition below its groups.
-fn below_groups(plan: Plan, e: Expr) -> Plan {
-    match plan {
+fn below_groups(plan: Plan, e: Expr, most: usize) -> Result<Plan> {
+    Ok(match plan {
         Plan::Project { input, exprs } => {
-            let e = with(&e, &exprs);
-            Plan::Project { input: below_groups(*input, e).into(), exprs }
+            let e = lowered(e, &exprs, most)?;
+            Plan::Project { input: below_groups(*input, e, most)?.into(), exprs }
         }
         Plan::Extend { input, exprs } => {
-            let e = with(&e, &exprs);
-            Plan::Extend { input: below_groups(*input, e).into(), exprs }
+            let e = lowered(e, &exprs, most)?;
+            Plan::Extend { input: below_groups(*input, e, most)?.into(), exprs }
         }
-        Plan::Sort { input, keys, fetch } => Plan::Sort { input: below_groups(*input, e).into(), keys, fetch },
-        Plan::Filter { input, predicate } => Plan::Filter { input: below_groups(*input, e).into(), predicate },
-        Plan::Distinct { input } => Plan::Distinct { input: below_groups(*input, e).into() },
-        Plan::LimitBy { input, keys, cut } => Plan::LimitBy { input: below_groups(*input, e).into(), keys, cut },
+        Plan::Sort { input, keys, fetch } => Plan::Sort { input: below_groups(*input, e, most)?.into(), keys, fetch },
+        Plan::Filter { input, predicate } => Plan::Filter { input: below_groups(*input, e, most)?.into(), predicate },
+        Plan::Distinct { input } => Plan::Distinct { input: below_groups(*input, e, most)?.into() },
+        Plan::LimitBy { input, keys, cut } => Plan::LimitBy { input: below_groups(*input, e, most)?.into(), keys, cut },
         Plan::Union { inputs, columns } => {
-            let each = |own: Plan| match over_keys(&own, &e) {
-                Some(_) => below_groups(own, e.clone()),
-                None => Plan::Filter { input: own.into(), predicate: e.clone() },
+            let each = |own: Plan| -> Result<Plan> {
+                match keys_decide(&own, e.clone(), most)? {
+                    true => below_groups(own, e.clone(), most),
+                    false => Ok(Plan::Filter { input: own.into(), predicate: e.clone() }),
+                }
             };
-            Plan::Union { inputs: inputs.into_iter().map(each).collect(), columns }
+            Plan::Union { inputs: inputs.into_iter().map(each).collect::<Result<_>>()?, columns }
         }
         Plan::Totals { input, sums, states, sets } => {
-            Plan::Totals { input: below_groups(*input, e).into(), sums, states, sets }
+            Plan::Totals { input: below_groups(*input, e, most)?.into(), sums, states, sets }
         }
         Plan::ArrayJoin { input, arrays, lengths } => {
-            Plan::ArrayJoin { input: below_groups(*input, e).into(), arrays, lengths }
+            Plan::ArrayJoin { input: below_groups(*input, e, most)?.into(), arrays, lengths }
         }
         Plan::Join { left, right, kind, by, nulls } => {
-            Plan::Join { left: below_groups(*left, e).into(), right, kind, by, nulls }
+            Plan::Join { left: below_groups(*left, e, most)?.into(), right, kind, by, nulls }
         }
         Plan::Window { input, partition, order, calls } => {
-            Plan::Window { input: below_groups(*input, e).into(), partition, order, calls }
+            Plan::Window { input: below_groups(*input, e, most)?.into(), partition, order, calls }
         }
         Plan::Aggregate { input, keys, aggs, sets, states, written } => {
-            let input = Plan::Filter { input, predicate: with(&e, &keys) };
+            let input = Plan::Filter { input, predicate: lowered(e, &keys, most)? };
             Plan::Aggregate { input: input.into(), keys, aggs, sets, states, written }
         }
         plan => Plan::Filter { input: plan.into(), predicate: e },
-    }
+    })
 }
 
 /// The expression with what its columns are computed of.
