@@ -222,3 +222,9 @@ def test_joins_are_not_told_a_long_column_once_for_each_condition(small):
     rows = f"(SELECT greatest({times('a.number', 900)}) AS x FROM numbers(3) AS a JOIN numbers(3) AS b ON a.number = b.number)"
     conditions = " AND ".join(f"x != {i}" for i in range(1, 8000))
     assert small.query(f"SELECT count() FROM {rows} WHERE {conditions}", max_ast_elements=0) == "1\n"
+
+
+def test_choices_between_texts_do_not_double_their_buffers(small):
+    texts = "repeat(toString(number), 20) AS x, repeat(toString(number + 1), 20) AS y"
+    both = steps(texts, "least(c.x, c.y) AS x, greatest(c.x, c.y) AS y", 30)
+    assert small.query(f"{both} SELECT max(x), max(y) FROM c30", max_execution_time=5) == f"{'2' * 20}\t{'3' * 20}\n"

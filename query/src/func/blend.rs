@@ -9,6 +9,7 @@ use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, PrimitiveArray, Scala
 use arrow::buffer::{BooleanBuffer, NullBuffer};
 use arrow::datatypes::ArrowPrimitiveType;
 use olly_types::Result;
+use olly_types::batch::with_few_buffers;
 use olly_types::views::{blend_texts, blend_values};
 use std::sync::Arc;
 
@@ -20,7 +21,9 @@ pub(crate) fn blend(mask: &BooleanArray, then: &ArrayRef, otherwise: &ArrayRef) 
         None => mask.values().clone(),
     };
     if let (Some(a), Some(b)) = (then.as_binary_view_opt(), otherwise.as_binary_view_opt()) {
-        return Ok(Arc::new(blend_texts(&mask, a, b, nulls(&mask, then, otherwise))));
+        // It names the buffers of both sides: their number would double with each choice between results of choices.
+        let texts: ArrayRef = Arc::new(blend_texts(&mask, a, b, nulls(&mask, then, otherwise)));
+        return with_few_buffers(&texts).map_err(internal);
     }
     downcast_primitive_array!(
         (then, otherwise) => Ok(numbers(&mask, then, otherwise)),
