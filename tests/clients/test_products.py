@@ -228,3 +228,12 @@ def test_choices_between_texts_do_not_double_their_buffers(small):
     texts = "repeat(toString(number), 20) AS x, repeat(toString(number + 1), 20) AS y"
     both = steps(texts, "least(c.x, c.y) AS x, greatest(c.x, c.y) AS y", 30)
     assert small.query(f"{both} SELECT max(x), max(y) FROM c30", max_execution_time=5) == f"{'2' * 20}\t{'3' * 20}\n"
+
+
+@pytest.mark.parametrize("rows", [
+    "SELECT number FROM numbers(3) GROUP BY number WITH TOTALS",
+    "SELECT number, count() OVER (PARTITION BY number) FROM numbers(3)",
+], ids=["totals", "window"])
+def test_conditions_on_keys_are_no_deeper_than_the_stack(small, rows):
+    conditions = " AND ".join(f"number != {i}" for i in [0, *range(3, 30_000), 2])
+    assert small.query(f"SELECT number FROM ({rows}) WHERE {conditions}", max_query_size=10**7, max_ast_elements=0).split()[0] == "1"

@@ -109,7 +109,7 @@ impl Binder<'_> {
             plan = self.join_arrays_and_subqueries(plan, pending, None, s)?;
             let filtered = (filtered || clauses.having.is_some()) && s.sources.len() > 1;
             let plan = match (clauses.having.take(), s.sources.as_slice()) {
-                (Some(h), [only]) if only.totals.is_some() => filter_groups(plan, h, "HAVING", s)?,
+                (Some(h), [only]) if only.totals.is_some() => filter_groups(plan, h, "HAVING", s, &self.env.context)?,
                 (Some(mut h), _) => filter(self.before_having(plan, &mut h, clauses, &[]), h, "HAVING")?,
                 (None, _) => plan,
             };

@@ -3,8 +3,9 @@
 use super::{Binder, Scope};
 use crate::bind::case::flag;
 use crate::bind::work::{GAINED, substituted};
-use crate::bind::{Clause, Source, Target, marks};
+use crate::bind::{Clause, Source, Target, call_named, marks};
 use crate::expr::{Expr, ExprKind};
+use crate::func::EvalContext;
 use crate::plan::{Col, ColId, Join, Pick, Plan};
 use crate::sql::ast;
 use crate::sql::rewrite::columns_read;
@@ -34,7 +35,7 @@ impl Binder<'_> {
         marks::take_off(&mut predicate);
         plan = self.partnered(plan, &predicate)?;
         match s.sources.as_slice() {
-            [only] if only.totals.is_some() => filter_groups(plan, predicate, "WHERE", s),
+            [only] if only.totals.is_some() => filter_groups(plan, predicate, "WHERE", s, &self.env.context),
             _ => filter(plan, predicate, "WHERE"),
         }
     }
@@ -67,7 +68,7 @@ impl Binder<'_> {
             let most = predicate.nodes() + GAINED;
             before_final(rows, predicate, most)?
         } else if !joined && s.sources.iter().any(|only| only.totals.is_some()) {
-            filter_groups(rows, predicate, "PREWHERE", s)?
+            filter_groups(rows, predicate, "PREWHERE", s, &self.env.context)?
         } else {
             let rows = self.share_random(rows, vec![&mut predicate], Vec::new(), &[]);
             filter(rows, predicate, "PREWHERE")?
@@ -302,23 +303,42 @@ fn before_folding(mut plan: Plan, condition: Expr) -> Result<Plan> {
 
 /// The rows of a subquery WITH TOTALS that a condition leaves. As in ClickHouse the totals are those of the groups whose keys meet it;
 /// what it asks of aggregates does not change them, and nothing does where the subquery has HAVING.
-pub(super) fn filter_groups(mut plan: Plan, predicate: Expr, place: &str, s: &Scope<'_>) -> Result<Plan> {
+pub(super) fn filter_groups(
+    mut plan: Plan,
+    predicate: Expr,
+    place: &str,
+    s: &Scope<'_>,
+    context: &EvalContext,
+) -> Result<Plan> {
     if s.sources.iter().filter_map(|source| source.totals.as_ref()).any(|below| below.totals.takes_no_filter) {
         return Err(Error::unsupported(format!("{place} above this JOIN of a subquery WITH TOTALS")));
     }
     let all = predicate.operands("and");
     let (share, mut of_keys, mut others) = (GAINED / all.len().max(1), Vec::new(), Vec::new());
     for e in all {
-        let most = e.nodes() + share;
-        if keys_decide(&plan, e.clone(), most)? { of_keys.push((e, most)) } else { others.push(e) }
+        let own = if keys_decide(&plan, e.clone(), e.nodes() + share)? { &mut of_keys } else { &mut others };
+        own.push(e.clone());
     }
-    for e in others {
-        plan = filter(plan, e.clone(), place)?;
+    for e in few(others, context)? {
+        plan = filter(plan, e, place)?;
     }
-    for (e, most) in of_keys {
-        plan = below_groups(plan, e.clone(), most)?;
+    for e in few(of_keys, context)? {
+        let most = e.nodes() + GAINED;
+        plan = below_groups(plan, e, most)?;
     }
     Ok(plan)
+}
+
+/// Conditions of a clause that get a filter each: these stand on each other, in every subquery.
+pub(super) const MOST_APART: usize = 16;
+
+/// The same conditions as [`MOST_APART`] at most: the last has those that are too many.
+fn few(mut all: Vec<Expr>, context: &EvalContext) -> Result<Vec<Expr>> {
+    if all.len() > MOST_APART {
+        let rest = all.split_off(MOST_APART - 1);
+        all.push(call_named("and", rest, context)?);
+    }
+    Ok(all)
 }
 
 /// A condition that has to go below a list of columns, where it may have `most` nodes.

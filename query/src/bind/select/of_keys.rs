@@ -1,7 +1,7 @@
 //! Conditions on the keys of PARTITION BY and LIMIT BY hold for all rows of a key or for none. A copy of them stands below these, from
 //! where it reaches the scan: `… FROM (SELECT *, row_number() OVER (PARTITION BY service …) AS n …) WHERE service = 'a' AND n = 1`.
 
-use super::filters::with;
+use super::filters::{MOST_APART, with};
 use crate::expr::{Expr, ExprKind, may_fail};
 use crate::plan::{Col, Plan};
 use olly_types::Type;
@@ -11,9 +11,12 @@ pub(super) fn copy_below(plan: &mut Plan, predicate: &Expr) {
     if !has_keys(plan) {
         return;
     }
-    let all = predicate.operands("and");
+    let (all, mut copies) = (predicate.operands("and"), 0);
     for e in all.into_iter().filter(|e| e.deterministic() && !may_fail(e) && !e.columns().is_empty()) {
-        copy(plan, e);
+        copies += usize::from(copy(plan, e));
+        if copies == MOST_APART {
+            break;
+        }
     }
 }
 

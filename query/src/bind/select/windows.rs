@@ -67,7 +67,7 @@ impl Binder<'_> {
             plan = self.share_random(plan, clauses.behind_having().map(|(e, _)| e).collect(), Vec::new(), &[]);
         }
         match clauses.qualify.take() {
-            Some(q) if has_totals => filter_groups(plan, q, "QUALIFY", s),
+            Some(q) if has_totals => filter_groups(plan, q, "QUALIFY", s, &self.env.context),
             Some(q) => filter(plan, q, "QUALIFY"),
             None => Ok(plan),
         }
