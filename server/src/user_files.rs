@@ -2,7 +2,7 @@
 //!
 //! Invariant: no name leads out of the folder, whatever links are in it.
 
-use olly_query::engine::files::{Files, MoreBytes};
+use olly_query::engine::files::{Files, MoreBytes, Ranges};
 use olly_types::{Code, Error, Result, UnixNanos};
 use std::io::{ErrorKind, Read, Write};
 use std::os::unix::fs::FileExt;
@@ -25,6 +25,13 @@ fn failed(path: &Path, e: &std::io::Error) -> Error {
         _ => (Code::CannotStat, "open"),
     };
     Error::new(code, format!("Cannot {what} file {}: {e}", path.display()))
+}
+
+fn changed(path: &Path) -> Error {
+    Error::new(
+        Code::CannotReadAllData,
+        format!("File {} was cut short or written anew while it was read", path.display()),
+    )
 }
 
 impl UserFiles {
@@ -128,14 +135,26 @@ impl Files for UserFiles {
             match read {
                 Err(e) if e.kind() != ErrorKind::UnexpectedEof => return Err(failed(&path, &e)),
                 Ok(()) if again == before => {}
-                _ => {
-                    let text = format!("File {} was cut short or written anew while it was read", path.display());
-                    return Err(Error::new(Code::CannotReadAllData, text));
-                }
+                _ => return Err(changed(&path)),
             }
             (at, before) = (at + wanted, piece.rchunks(OVERLAP).next().unwrap_or_default().to_vec());
             Ok(wanted > 0)
         }))
+    }
+
+    fn ranges(&self, name: &str) -> Result<Ranges> {
+        let path = self.resolve(name)?;
+        let file = std::fs::File::open(&path).map_err(|e| failed(&path, &e))?;
+        let state = |file: &std::fs::File| file.metadata().and_then(|now| Ok((now.len(), now.modified()?)));
+        let first = state(&file).map_err(|e| failed(&path, &e))?;
+        let read = move |at, bytes: &mut [u8]| {
+            let read = file.read_exact_at(bytes, at);
+            match state(&file).map_err(|e| failed(&path, &e))? == first {
+                true => read.map_err(|e| failed(&path, &e)),
+                false => Err(changed(&path)),
+            }
+        };
+        Ok(Ranges { size: first.0, read: Box::new(read) })
     }
 
     fn head(&self, name: &str, bytes: u64) -> Result<Vec<u8>> {

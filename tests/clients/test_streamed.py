@@ -3,9 +3,13 @@ import contextlib
 import gzip
 import http.client
 import re
+import random
 import socket
 import urllib.parse
+import zlib
 
+import pyarrow as pa
+import pyarrow.parquet as pq
 import pytest
 
 from lib.server import QueryError
@@ -134,3 +138,21 @@ def test_a_file_that_is_written_anew_while_it_is_read_is_an_error(db, server):
         except http.client.IncompleteRead as cut:
             rest = cut.partial
     assert b"written anew while it was read" in rest and b"yyy" not in rest
+
+
+@pytest.mark.parametrize("compression", ["none", "zstd"])
+def test_parquet_is_read_by_row_groups_and_columns(db, server, compression):
+    path, rows = server.data / "user_files" / f"groups.{compression}.parquet", 150_000
+    texts = pa.Array.from_buffers(pa.binary(1000), rows, [None, pa.py_buffer(random.randbytes(1000 * rows))]).cast(pa.binary())
+    path.parent.mkdir(exist_ok=True)
+    pq.write_table(pa.table({"s": texts, "n": pa.array(range(rows))}), path, row_group_size=5000, compression=compression, use_dictionary=False)
+    file, checksum = f"file('{path.name}')", sum(zlib.crc32(text) for text in texts.to_pylist())
+    assert db.rows(f"SELECT sum(CRC32(s)), countIf(n = _row_number) FROM {file}", **LITTLE) == [[checksum, rows]]
+    assert db.rows(f"SELECT count(), any(_file) FROM {file}", **LITTLE) == [[rows, path.name]]
+    # The first page of `s`.
+    with open(path, "r+b") as damaged:
+        damaged.seek(4)
+        damaged.write(b"\xff" * 20)
+    assert db.one(f"SELECT max(n) FROM {file}", max_memory_usage=20_000_000) == rows - 1
+    assert refused(db, f"SELECT max(s) FROM {file}") == 117
+    path.unlink()

@@ -240,7 +240,7 @@ fn page() -> String {
          and `Npy` all of its values (256 MiB at most), Parquet one row group (32 MiB encoded). All of it is the query's memory.\n\
          Data is read row by row, a row of 16 MiB at most, with these exceptions: a document of JSON by columns and the value of `RawBLOB` are as long as a row may be;\n\
          a block of `Avro` has 64 MiB at most, packed and unpacked; a header, or a row whose columns are guessed, has 32,000 fields and 1 MiB of types at most;\n\
-         `Arrow` and `Parquet` have their index at the end, so that files of up to 1 GiB are held whole, of the query's memory (`ArrowStream` has no such limit).\n\
+         `Arrow` and `Parquet` have their index at the end, so that files of up to 1 GiB are held whole, of the query's memory (`ArrowStream` has no such limit); of Parquet `file` holds only one row group of the columns that are read.\n\
          That is so for an INSERT, and for `file` and `input` beyond 16 MiB of rows; the structure of a file is taken from its first 48 MiB. `format` and external tables hold all their rows, twice for a moment, and so does `file` of the file that its statement writes.\n\n\
          ## Data without a description\n\
          The table function `format(Name, 'data')` and its DESCRIBE take the columns from the data, as ClickHouse does: from names and types in it, or from its values.\n\

@@ -4,6 +4,7 @@
 //! Invariant: nothing here allocates by a number that was read.
 
 use super::checks::crc32;
+use super::parquet_file::ParquetFile;
 use super::parquet_thrift::{Compact, DEPTH, FILE, Item, PAGE_HEADER};
 use olly_types::{Code, Error, Result, Type, limits};
 use parquet::arrow::ProjectionMask;
@@ -34,7 +35,18 @@ pub(super) fn bad(e: impl std::fmt::Display) -> Error {
     Error::new(Code::IncorrectData, format!("Error while reading Parquet data: {e}"))
 }
 
-/// Looks at a file's footer; gives the memory that it will take.
+/// A file without its pages, which says all about its columns; None where it does not begin as Parquet.
+pub fn ends(file: &ParquetFile) -> Result<Option<Vec<u8>>> {
+    if file.get(0..MAGIC.len())? != MAGIC {
+        return Ok(None);
+    }
+    let end = file.size.saturating_sub(8);
+    let length = file.get(end..file.size)?.first_chunk::<4>().map_or(0, |n| u32::from_le_bytes(*n)) as usize;
+    let from = end.saturating_sub(length.min(FOOTER)).max(MAGIC.len());
+    Ok(Some([MAGIC, &file.get(from..file.size)?].concat()))
+}
+
+/// Looks at the footer of a file, or of its [`ends`]; gives the memory that it will take.
 ///
 /// # Errors
 /// 117 for what is no Parquet file, and for metadata whose numbers cannot be.
@@ -114,19 +126,19 @@ pub(super) struct Sizes {
 /// # Errors
 /// 117 for pages that lie outside of the file, are damaged, lack rows, or unpack to more than the bounds.
 pub(super) fn check_pages(
-    file: &[u8],
+    file: &ParquetFile,
     metadata: &ParquetMetaData,
     read: &ProjectionMask,
     verify: bool,
 ) -> Result<Sizes> {
-    let (mut sizes, mut left) = (Sizes::default(), file.len());
+    let (mut sizes, mut left) = (Sizes::default(), file.size);
     for group in metadata.row_groups() {
         let mut decoders = 0;
         for (_, column) in group.columns().iter().enumerate().filter(|(leaf, _)| read.leaf_included(*leaf)) {
-            let chunk = file.get(range_of(column, file.len())?).unwrap_or_default();
+            let chunk = file.get(range_of(column, file.size)?)?;
             left = left.checked_sub(chunk.len()).ok_or_else(|| bad("columns lie in each other"))?;
             let nested = column.column_descr().max_rep_level() > 0;
-            let (mut c, mut largest, mut values, mut of_a_word) = (Compact::new(chunk), 0, 0usize, 0);
+            let (mut c, mut largest, mut values, mut of_a_word) = (Compact::new(&chunk), 0, 0usize, 0);
             while !c.bytes.is_empty() {
                 let page = Header::read(&mut c)?;
                 if verify && page.checksum.is_some_and(|told| told != crc32(page.stored)) {

@@ -5,6 +5,7 @@
 
 use super::arrow_read::unpacks_beyond;
 use super::parquet_bounds::{Header, bad, fixed_width, of_nested, range_of, width};
+use super::parquet_file::{Chunk, ParquetFile};
 use super::parquet_thrift::Compact;
 use bytes::Bytes;
 use olly_query::expr::CancelToken;
@@ -67,7 +68,7 @@ impl Meter {
 /// All pages of a file.
 #[derive(Clone)]
 pub(super) struct Source {
-    pub file: Bytes,
+    pub file: ParquetFile,
     pub metadata: Arc<ParquetMetaData>,
     pub meter: Arc<Mutex<Meter>>,
     /// Of a batch.
@@ -100,9 +101,13 @@ impl Chunks {
     fn open(&self, group: &RowGroupMetaData) -> Parquet<Box<dyn PageReader>> {
         let Source { file, meter, rows, .. } = &self.source;
         let chunk = group.columns().get(self.column).ok_or_else(|| general(&bad("a row group lacks a column")))?;
+        let range = range_of(chunk, file.size).map_err(|e| general(&e))?;
+        let start = range.start as u64;
+        let ahead = file.get(range).map_err(|e| general(meter.lock().failure.insert(e)))?;
+        let placed = Arc::new(Chunk { start, bytes: ahead.clone() });
         let pages = Pages {
-            reader: SerializedPageReader::new(Arc::new(file.clone()), chunk, group.num_rows() as usize, None)?,
-            ahead: file.slice(range_of(chunk, file.len()).map_err(|e| general(&e))?),
+            reader: SerializedPageReader::new(placed, chunk, group.num_rows() as usize, None)?,
+            ahead,
             codec: chunk.compression(),
             column: chunk.column_descr_ptr(),
             rows: *rows,
@@ -131,7 +136,7 @@ fn general(e: &Error) -> ParquetError {
 
 /// The pages of one column of a row group.
 struct Pages {
-    reader: SerializedPageReader<Bytes>,
+    reader: SerializedPageReader<Chunk>,
     /// The bytes of those that it has not given yet.
     ahead: Bytes,
     codec: Compression,

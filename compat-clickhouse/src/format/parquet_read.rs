@@ -1,11 +1,13 @@
-//! Parquet, read: the footer stands at the end, so a file is held whole, of the query's memory; its rows come batch by batch.
+//! Parquet, read: the footer stands at the end, so a file that is sent is held whole, of the query's memory; of one on the disk a
+//! row group's columns are. Rows come batch by batch.
 
 use super::FormatOptions;
 use super::arrow_columns::Wanted;
 use super::arrow_import::{MARK, TIME, UUID};
 use super::arrow_read::whole;
 use super::panics::guarded;
-use super::parquet_bounds::{bad, check_footer, check_pages, fixed_width};
+use super::parquet_bounds::{bad, check_footer, check_pages, ends, fixed_width};
+use super::parquet_file::ParquetFile;
 use super::parquet_pages::{Meter, Source};
 use crate::block::Block;
 use crate::input::{BlockMemory, Input};
@@ -17,11 +19,14 @@ use parking_lot::Mutex;
 use parquet::arrow::arrow_reader::{ArrowReaderMetadata, ArrowReaderOptions, ParquetRecordBatchReader, RowGroups};
 use parquet::arrow::{ProjectionMask, parquet_to_arrow_field_levels, parquet_to_arrow_schema};
 use parquet::basic::{ConvertedType, LogicalType, Type as Physical};
+use parquet::file::metadata::ParquetMetaData;
 use parquet::schema::types::{SchemaDescriptor, Type as Node, TypePtr};
 use std::sync::Arc;
 
 /// Reads record batches.
 pub struct ParquetReader {
+    /// In place of the input.
+    pub(super) file: Option<ParquetFile>,
     rows: Option<Rows>,
     wanted: Wanted,
     verify: bool,
@@ -31,7 +36,7 @@ struct Rows {
     batches: ParquetRecordBatchReader,
     /// The columns that are read, as the file describes them: Arrow's fields, with UUIDs and times of day marked.
     fields: Vec<FieldRef>,
-    /// The file, its footer, the decoders, and a page that is being unpacked.
+    /// A file that was sent, the footer, the decoders, and a page that is being unpacked.
     held: usize,
     meter: Arc<Mutex<Meter>>,
 }
@@ -47,22 +52,32 @@ impl ParquetReader {
     /// `columns`: those of the table.
     pub fn new(columns: &[(String, Type)], options: &FormatOptions) -> ParquetReader {
         let wanted = Wanted::new(columns, options, options.parquet_columns);
-        ParquetReader { rows: None, wanted, verify: options.parquet_checksums }
+        ParquetReader { file: None, rows: None, wanted, verify: options.parquet_checksums }
     }
 
     pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Block>> {
         let rows = match &mut self.rows {
             Some(rows) => rows,
             None => {
-                let file = whole(input, "Parquet").await?;
-                if file.is_empty() {
+                let (file, sent) = match self.file.take() {
+                    Some(file) => (file, 0),
+                    None => {
+                        let all = whole(input, "Parquet").await?;
+                        let size = all.len();
+                        (ParquetFile::in_memory(all.into()), size)
+                    }
+                };
+                if file.size == 0 {
                     return Ok(None);
                 }
-                let held = file.len() + check_footer(&file)?;
+                let ends = ends(&file)?.unwrap_or_default();
+                let held = sent + check_footer(&ends)?;
                 input.keep(held)?;
                 let meter = Meter::new(input.memory(), input.cancel());
                 let (verify, wanted) = (self.verify, &self.wanted);
-                let rows = guarded(|| open(file.into(), held, meter, verify, |name| wanted.may_need(name)))?;
+                let rows = guarded(|| {
+                    open(file, Footer::of(ends.into())?, held, meter, verify, |name| wanted.may_need(name))
+                })?;
                 self.rows.insert(rows)
             }
         };
@@ -80,20 +95,39 @@ impl ParquetReader {
     }
 }
 
-/// The columns that a file describes.
+/// The columns that a file, or its [`ends`], describes.
 pub(super) fn fields(file: &[u8]) -> Result<Vec<FieldRef>> {
     check_footer(file)?;
-    guarded(|| open(Bytes::copy_from_slice(file), 0, Meter::default(), false, |_| true)).map(|rows| rows.fields)
+    let Footer { schema, viewed, .. } = guarded(|| Footer::of(Bytes::copy_from_slice(file)))?;
+    Ok(schema.root_schema().get_fields().iter().zip(&viewed).map(|(node, f)| marked(node, f)).collect())
 }
 
-/// `held`: the memory of the file and its footer. No page is read yet.
-fn open(file: Bytes, held: usize, meter: Meter, verify: bool, is_needed: impl Fn(&str) -> bool) -> Result<Rows> {
-    let plain =
-        ArrowReaderMetadata::load(&file, ArrowReaderOptions::new().with_skip_arrow_metadata(true)).map_err(bad)?;
-    let metadata = Arc::clone(plain.metadata());
-    let schema = &SchemaDescriptor::new(unchecked(&plain.parquet_schema().root_schema_ptr())?);
-    // Texts of a dictionary are not repeated: views of its page.
-    let viewed: Fields = parquet_to_arrow_schema(schema, None).map_err(bad)?.fields().iter().map(viewed).collect();
+struct Footer {
+    metadata: Arc<ParquetMetaData>,
+    schema: SchemaDescriptor,
+    /// Its columns as they are read. Texts of a dictionary are not repeated: views of its page.
+    viewed: Fields,
+}
+
+impl Footer {
+    fn of(ends: Bytes) -> Result<Footer> {
+        let options = ArrowReaderOptions::new().with_skip_arrow_metadata(true);
+        let plain = ArrowReaderMetadata::load(&ends, options).map_err(bad)?;
+        let schema = SchemaDescriptor::new(unchecked(&plain.parquet_schema().root_schema_ptr())?);
+        let viewed = parquet_to_arrow_schema(&schema, None).map_err(bad)?.fields().iter().map(viewed).collect();
+        Ok(Footer { metadata: Arc::clone(plain.metadata()), schema, viewed })
+    }
+}
+
+/// `held`: the memory of the file and its footer. No page is decoded yet.
+fn open(
+    file: ParquetFile,
+    Footer { metadata, ref schema, viewed }: Footer,
+    held: usize,
+    meter: Meter,
+    verify: bool,
+    is_needed: impl Fn(&str) -> bool,
+) -> Result<Rows> {
     let nodes = schema.root_schema().get_fields();
     // Without any column there would be no rows.
     let needs_none = !nodes.iter().any(|node| is_needed(node.name()));

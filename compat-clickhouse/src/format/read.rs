@@ -431,6 +431,14 @@ fn kind(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Resu
 }
 
 impl BlockReader {
+    /// Where a reader of Parquet is given a file, which it then reads in place of its input; None for other formats.
+    pub fn place_of_file(&mut self) -> Option<&mut Option<super::ParquetFile>> {
+        match &mut self.kind {
+            Kind::Parquet(reader) => Some(&mut reader.file),
+            _ => None,
+        }
+    }
+
     /// The next block of at least one row, or None at the end.
     pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Given>> {
         while !self.done {

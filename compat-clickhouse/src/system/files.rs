@@ -1,7 +1,7 @@
 //! Rows of files: decoding and encoding, with their compressions.
 
 use super::hadoop_snappy;
-use crate::format::{self, BlockReader, Summary, WrittenSize};
+use crate::format::{self, BlockReader, Kind, ParquetFile, Summary, WrittenSize};
 use crate::http::{Encoder, Encoding, unpacking};
 use crate::input::{Held, Pieces};
 use olly_query::engine::files::{MoreBytes, PackedFile};
@@ -10,12 +10,12 @@ use olly_types::Result;
 use olly_types::budget::Reservation;
 
 /// A file's bytes without their compression, until the query must end. What unpacks them is held of the same budget as `memory`.
-fn unpacked(file: PackedFile, cx: &SystemContext<'_>, memory: &Reservation) -> Result<MoreBytes> {
+fn unpacked(file: &PackedFile, cx: &SystemContext<'_>, memory: &Reservation) -> Result<MoreBytes> {
     let until_end = |mut more: MoreBytes| -> MoreBytes {
         let cancel = cx.cancel.clone();
         Box::new(move |out| cancel.check().and_then(|()| more(out)))
     };
-    let bytes = until_end(file.bytes);
+    let bytes = until_end(file.files.open(&file.name)?);
     let Some(encoding) = file.compression.as_deref().map_or(Ok(None), Encoding::of)? else { return Ok(bytes) };
     let mut packed = Pieces::new(bytes);
     Ok(until_end(match encoding {
@@ -26,9 +26,21 @@ fn unpacked(file: PackedFile, cx: &SystemContext<'_>, memory: &Reservation) -> R
     }))
 }
 
+fn by_places(file: &PackedFile, cx: &SystemContext<'_>, memory: &Reservation) -> Result<ParquetFile> {
+    Ok(ParquetFile::on_disk(file.files.ranges(&file.name)?, memory.sibling(), cx.cancel.clone()))
+}
+
 /// As [`olly_query::engine::SystemTables::head`].
 pub fn head(file: PackedFile, name: Option<&str>, cx: &SystemContext<'_>, memory: &mut Reservation) -> Result<Vec<u8>> {
-    let (mut more, mut head) = (unpacked(file, cx, memory)?, Vec::new());
+    if file.compression.is_none()
+        && name.map(format::input).transpose()?.is_none_or(|format| format.kind == Kind::Parquet)
+        && let Some(ends) = format::ends_of_parquet(&by_places(&file, cx, memory)?)?
+        && (name.is_some() || ends.ends_with(b"PAR1"))
+    {
+        memory.resize(ends.len() as u64)?;
+        return Ok(ends);
+    }
+    let (mut more, mut head) = (unpacked(&file, cx, memory)?, Vec::new());
     let mut options = super::format_options(cx)?;
     options.infer.cancel = cx.cancel.clone();
     let mut wanted = options.infer.most_bytes();
@@ -51,7 +63,14 @@ pub fn decoder(
     cx: &SystemContext<'_>,
     mut memory: Reservation,
 ) -> Result<NextBlock> {
-    let (mut bytes, cancel) = (Pieces::new(unpacked(file, cx, &memory)?), cx.cancel.clone());
+    let bytes: MoreBytes = match reader.place_of_file().filter(|_| file.compression.is_none()) {
+        Some(place) => {
+            *place = Some(by_places(&file, cx, &memory)?);
+            Box::new(|_| Ok(false))
+        }
+        None => unpacked(&file, cx, &memory)?,
+    };
+    let (mut bytes, cancel) = (Pieces::new(bytes), cx.cancel.clone());
     Ok(Box::new(move || {
         // What the reader has asked for stays held: it may keep all of the file while nobody takes its blocks.
         let mut source = Held::again(&mut bytes, &mut memory).until(&cancel);

@@ -17,6 +17,7 @@ use std::sync::Arc;
 pub(super) type Told = (Option<Vec<(String, Type)>>, BTreeMap<String, String>);
 
 /// What the arguments of `file` say.
+#[derive(Clone)]
 pub(crate) struct NamedFile {
     pub files: Arc<dyn Files>,
     pub name: String,
@@ -39,8 +40,8 @@ impl NamedFile {
     }
 
     /// One of the files that it means.
-    pub fn open(&self, name: &str) -> Result<PackedFile> {
-        Ok(PackedFile { bytes: self.files.open(name)?, compression: self.compression_of(name) })
+    pub fn one(&self, name: &str) -> PackedFile {
+        PackedFile { files: Arc::clone(&self.files), name: name.to_string(), compression: self.compression_of(name) }
     }
 }
 
@@ -195,7 +196,7 @@ impl Binder<'_> {
         }
         let (system, mut held) = (&self.env.shared.system, self.env.memory.empty());
         for (at, own) in found.iter().enumerate() {
-            let head = system.head(file.open(&own.name)?, file.format.as_deref(), context, &mut held)?;
+            let head = system.head(file.one(&own.name), file.format.as_deref(), context, &mut held)?;
             if head.is_empty() && at + 1 < found.len() {
                 continue;
             }

@@ -354,8 +354,8 @@ pub trait SystemTables: Send + Sync {
     }
     /// 73 for a name that no format of ClickHouse has.
     fn check_format(&self, name: &str) -> Result<()>;
-    /// The first bytes of a file without its compression: as many as tell its format, where nobody does, and its columns. They are
-    /// held of `memory`.
+    /// The first bytes of a file without its compression: as many as tell its format, where nobody does, and its columns; of
+    /// Parquet its footer. They are held of `memory`.
     fn head(
         &self,
         _: PackedFile,

@@ -15,6 +15,8 @@ pub trait Files: Send + Sync + std::fmt::Debug {
     fn read(&self, name: &str) -> Result<Vec<u8>>;
     /// The bytes that it has now, piece by piece. Error 33 where it is cut short or written anew meanwhile.
     fn open(&self, name: &str) -> Result<MoreBytes>;
+    /// The same by places. Error 33 where it changes meanwhile.
+    fn ranges(&self, name: &str) -> Result<Ranges>;
     /// Its first bytes, so many at most.
     fn head(&self, name: &str, bytes: u64) -> Result<Vec<u8>>;
     /// Writes behind what the file has, or in place of it.
@@ -26,9 +28,17 @@ pub trait Files: Send + Sync + std::fmt::Debug {
 /// Appends the next bytes; false at the end.
 pub type MoreBytes = Box<dyn FnMut(&mut Vec<u8>) -> Result<bool> + Send>;
 
-/// An open file.
+/// An open file that is read by places.
+pub struct Ranges {
+    pub size: u64,
+    /// Fills a buffer from a place on.
+    pub read: Box<dyn Fn(u64, &mut [u8]) -> Result<()> + Send + Sync>,
+}
+
+/// A file whose rows are to be read.
 pub struct PackedFile {
-    pub bytes: MoreBytes,
+    pub files: std::sync::Arc<dyn Files>,
+    pub name: String,
     /// `gzip`, `zstd`, …
     pub compression: Option<String>,
 }

@@ -49,7 +49,8 @@ impl TableProvider for BatchesTable {
         let all: Vec<usize> = (0..self.schema.fields().len()).collect();
         let shown: Vec<usize> = projection.unwrap_or(&all).clone();
         let schema = Arc::new(self.schema.project(&shown)?);
-        let (mut next, out) = (in_pieces(Arc::clone(&self.rows).open(), self.most, u64::MAX), Arc::clone(&schema));
+        let (mut next, out) =
+            (in_pieces(Arc::clone(&self.rows).open(&shown), self.most, u64::MAX), Arc::clone(&schema));
         let pull: Pull = Box::new(move || {
             let Some((arrays, n)) = next()? else { return Ok(None) };
             let columns = shown.iter().filter_map(|i| arrays.get(*i)).cloned().collect();

@@ -1,6 +1,6 @@
 //! The rows of the table function `file`, block by block.
 //!
-//! Invariant: one file is open at a time, and memory holds a few blocks of it. Formats whose index is at their end hold that file too.
+//! Invariant: one file is open at a time, and memory holds a few blocks of it. Arrow, and Parquet inside of a compression, hold that file too.
 
 use super::QueryEnv;
 use super::batches::streamed;
@@ -9,7 +9,7 @@ use crate::engine::{Block, Given, NextBlock, Settings};
 use crate::expr::{Expr, eval, meter, repeat};
 use crate::func::Column;
 use crate::plan::{Batches, NextBatch};
-use arrow::array::{ArrayRef, Int64Array};
+use arrow::array::{ArrayRef, Int64Array, NullArray};
 use olly_types::error::tried;
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, UnixNanos, Value};
@@ -20,12 +20,14 @@ use std::sync::Arc;
 const VALUE_BYTES: u64 = 8;
 
 /// A file as the query has found it.
+#[derive(Clone)]
 pub struct Found {
     pub name: String,
     pub size: u64,
     pub changed: UnixNanos,
 }
 
+#[derive(Clone)]
 pub struct FileRows {
     pub env: Arc<QueryEnv>,
     /// Those of the query that has it in its FROM.
@@ -48,8 +50,27 @@ impl std::fmt::Debug for FileRows {
 }
 
 impl Batches for FileRows {
-    fn open(self: Arc<Self>) -> NextBatch {
-        streamed(&self.env, self.blocks())
+    fn open(self: Arc<Self>, read: &[usize]) -> NextBatch {
+        // Other formats go through all values anyway, and a default may read any column.
+        if self.fills || !self.format.eq_ignore_ascii_case("Parquet") {
+            return streamed(&self.env, self.blocks());
+        }
+        // Without any column of the data there would be no rows.
+        let stored =
+            || self.columns.iter().zip(0..).filter(|((name, _), _)| !self.keys.contains(name)).map(|(_, at)| at);
+        let any = stored().next().filter(|_| !stored().any(|at| read.contains(&at)));
+        let kept = self.columns.iter().zip(0..).filter(|(_, at)| read.contains(at) || any == Some(*at));
+        let mut next =
+            Arc::new(FileRows { columns: kept.map(|(own, _)| own.clone()).collect(), ..(*self).clone() }).blocks();
+        let header = self.header();
+        let widened = move |Block { mut columns, rows }| {
+            let taken = |(name, ty): &(String, Type)| match columns.iter().position(|(own, ..)| own == name) {
+                Some(at) => columns.swap_remove(at),
+                None => (name.clone(), ty.clone(), Arc::new(NullArray::new(rows)) as ArrayRef),
+            };
+            Block { columns: header.iter().map(taken).collect(), rows }
+        };
+        streamed(&self.env, move || Ok(next()?.map(&widened)))
     }
     fn count(&self) -> Option<u64> {
         // Files may be packed very well, and what is streamed is never few.
@@ -126,7 +147,7 @@ impl FileRows {
     fn decoder(&self, file: &Found) -> Result<NextBlock> {
         let stored: Vec<_> = self.columns.iter().filter(|(name, _)| !self.keys.contains(name)).cloned().collect();
         let (system, context) = (&self.env.shared.system, self.env.system_context(&self.settings));
-        let data = (self.file.open(&file.name)?, stored.as_slice());
+        let data = (self.file.one(&file.name), stored.as_slice());
         system.decoder(&self.format, data, self.fills, &context, self.env.memory.empty())
     }
 

@@ -46,7 +46,7 @@ impl std::fmt::Debug for Coming {
 }
 
 impl Batches for Coming {
-    fn open(self: Arc<Self>) -> NextBatch {
+    fn open(self: Arc<Self>, _: &[usize]) -> NextBatch {
         let mut own = None;
         Box::new(move || {
             own = own.take().or_else(|| self.0.lock().take());

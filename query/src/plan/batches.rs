@@ -10,8 +10,9 @@ pub type NextBatch = Box<dyn FnMut() -> Result<Option<(Vec<ArrayRef>, usize)>> +
 
 /// The rows of [`super::Plan::Batches`].
 pub trait Batches: std::fmt::Debug + Send + Sync {
-    /// From the first one on. Nothing is read before it is asked for.
-    fn open(self: Arc<Self>) -> NextBatch;
+    /// From the first one on. Nothing is read before it is asked for. Columns at other places than those that are `read` may be of
+    /// any type.
+    fn open(self: Arc<Self>, read: &[usize]) -> NextBatch;
     /// About how many rows there are, where anything is known of that: a join keeps its smaller side.
     fn count(&self) -> Option<u64> {
         None
@@ -46,7 +47,7 @@ impl Made {
 }
 
 impl Batches for Made {
-    fn open(self: Arc<Self>) -> NextBatch {
+    fn open(self: Arc<Self>, _: &[usize]) -> NextBatch {
         let mut next = 0;
         Box::new(move || {
             let at = if self.repeats && next == self.batches.len() { 0 } else { next };
