@@ -237,3 +237,23 @@ def test_choices_between_texts_do_not_double_their_buffers(small):
 def test_conditions_on_keys_are_no_deeper_than_the_stack(small, rows):
     conditions = " AND ".join(f"number != {i}" for i in [0, *range(3, 30_000), 2])
     assert small.query(f"SELECT number FROM ({rows}) WHERE {conditions}", max_query_size=10**7, max_ast_elements=0).split()[0] == "1"
+
+
+def differs(column, n):
+    return " AND ".join(f"{column} != 'v{i}'" for i in range(n))
+
+
+def test_many_conditions_keep_none_from_the_scan_that_guards_or_prunes(db):
+    texts = ", ".join(f"{name} String" for name in "abcdefg")
+    db.query(f"CREATE TABLE many (ts UInt32, kind String, s String, {texts}) ORDER BY ts")
+    db.query("INSERT INTO many (ts, kind, s) SELECT number, if(number % 2, 'http', 'db'), if(number % 2, '200', 'x') FROM numbers(100000)")
+    db.query("OPTIMIZE TABLE many FINAL")
+    view = f"(SELECT ts, kind, toUInt16(s) AS code, concat({times('a, b, c, d, e, f, g', 10)}) AS k FROM many)"
+    for sql, wanted in [
+        (f"SELECT sum(code) FROM {view} WHERE kind = 'http' AND {differs('k', 300)} AND ts < 100", 10000),
+        (f"SELECT count() FROM (SELECT * FROM many WHERE {differs('b', 502)}) WHERE ts < 100 AND {differs('a', 500)}", 100),
+        (f"SELECT count() FROM (SELECT *, row_number() OVER (PARTITION BY a, ts) AS n FROM many) WHERE {differs('a', 50)} AND ts < 100 AND n = 1", 100),
+        (f"SELECT count() FROM (SELECT toString(number) AS a, if(number % 2, '200', 'x') AS s FROM numbers(100)) "
+         f"WHERE {differs('a', 1001)} AND toUInt16OrNull(s) > 0 AND toUInt16(s) > 5", 50),
+    ]:
+        assert db.one(sql, max_rows_to_read=50000) == wanted, sql[:80]

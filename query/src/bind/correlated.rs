@@ -370,6 +370,7 @@ impl Binder<'_> {
         self.make_repeatable(&mut plan, true)?;
         let groups = plan.clone();
         for (Attached { plan: own, found, nulls, .. }, reads) in subqueries {
+            self.count_step(0)?;
             plan = self.by_values(with_asking(plan, Some(&groups), &reads), own, reads, found, &nulls)?;
         }
         Ok(plan)

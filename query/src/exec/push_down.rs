@@ -27,12 +27,11 @@ impl OptimizerRule for PushDown {
     }
     fn rewrite(&self, plan: LogicalPlan, config: &dyn OptimizerConfig) -> Result<Transformed<LogicalPlan>> {
         let (conditions, below) = conditions_of(&plan);
-        if are_too_many(&conditions) || has_too_many_copies(&conditions, below)? || would_leave_rows(&conditions, below)
-        {
+        if has_too_many_copies(&conditions, below)? || would_leave_rows(&conditions, below) {
             return Ok(Transformed::no(plan));
         }
-        if grows_too_large(&conditions, below)? {
-            return Ok(Transformed::no(plan));
+        if let Some(apart) = excess_on_top(&conditions, below)? {
+            return Ok(Transformed::yes(apart));
         }
         if let Some(apart) = random_on_top(&conditions, below) {
             return Ok(Transformed::yes(apart));
@@ -58,7 +57,7 @@ fn of_plain_keys(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {
 const COPIED: usize = 200_000;
 
 /// Places in which conditions may read a column once they have moved below a projection.
-const MOST_READS: usize = 2_000;
+const MOST_READS: usize = 20_000;
 
 /// The conditions that stand on each other, and what is below them. DataFusion makes one of them, and moves it at once.
 fn conditions_of(plan: &LogicalPlan) -> (Vec<&DfExpr>, &LogicalPlan) {
@@ -68,11 +67,6 @@ fn conditions_of(plan: &LogicalPlan) -> (Vec<&DfExpr>, &LogicalPlan) {
         below = &*filter.input;
     }
     (conditions, below)
-}
-
-/// Whether they stay apart: those of many subqueries would add up.
-fn are_too_many(conditions: &[&DfExpr]) -> bool {
-    conditions.iter().copied().flat_map(split_conjunction).nth(MOST_CONDITIONS).is_some()
 }
 
 /// Whether one of them reads no column, which DataFusion moves below anything, and the node makes rows even of none.
@@ -95,33 +89,40 @@ fn random_on_top(conditions: &[&DfExpr], below: &LogicalPlan) -> Option<LogicalP
     (!random.is_empty()).then(|| filtered(filtered(below.clone(), plain), random))
 }
 
-/// Whether they stay above a projection, below which they would have its expressions in the places of their columns. Where two columns
-/// are each computed of both, that doubles them with each subquery.
-fn grows_too_large(conditions: &[&DfExpr], below: &LogicalPlan) -> Result<bool> {
-    let LogicalPlan::Projection(projection) = below else { return Ok(false) };
-    if conditions.is_empty() {
-        return Ok(false);
-    }
-    let mut arguments: HashMap<&str, usize> = HashMap::new();
-    for (field, e) in projection.schema.fields().iter().zip(&projection.expr) {
-        let mut columns = 0_usize;
+/// The conditions with those on top that are too many, or would grow too large. Those of many subqueries add up; and below a projection
+/// they have its expressions in the places of their columns, which may double them with each subquery.
+fn excess_on_top(conditions: &[&DfExpr], below: &LogicalPlan) -> Result<Option<LogicalPlan>> {
+    /// In how many places it reads a column, where these columns stand for so many.
+    fn reads(e: &DfExpr, each: &HashMap<&str, usize>) -> Result<usize> {
+        let mut all = 0;
         e.apply(|part| {
-            columns += usize::from(matches!(part, DfExpr::Column(_)));
-            Ok(TreeNodeRecursion::Continue)
-        })?;
-        arguments.insert(field.name().as_str(), columns);
-    }
-    let (mut before, mut after) = (0_usize, 0_usize);
-    for condition in conditions {
-        condition.apply(|part| {
             if let DfExpr::Column(column) = part {
-                before += 1;
-                after += arguments.get(column.name.as_str()).copied().unwrap_or(1);
+                all += each.get(column.name.as_str()).copied().unwrap_or(1);
             }
             Ok(TreeNodeRecursion::Continue)
         })?;
+        Ok(all)
     }
-    Ok(after > before.max(MOST_READS))
+    let (plain, mut computed) = (HashMap::new(), HashMap::new());
+    if let (LogicalPlan::Projection(projection), [_, ..]) = (below, conditions) {
+        for (field, e) in projection.schema.fields().iter().zip(&projection.expr) {
+            computed.insert(field.name().as_str(), reads(e, &plain)?);
+        }
+    }
+    let (mut moving, mut staying, mut all) = (Vec::new(), Vec::new(), 0);
+    for e in conditions.iter().rev().copied().flat_map(split_conjunction) {
+        let after = reads(e, &computed)?;
+        let fits = moving.len() < MOST_CONDITIONS && (all + after <= MOST_READS || after <= reads(e, &plain)?);
+        // One that stays may be the guard of a later one.
+        if fits && (staying.is_empty() || !e.is_volatile() && is_safe(e)) {
+            all += after;
+            moving.push(e);
+        } else {
+            staying.push(e);
+        }
+    }
+    let on_top = |plan, some: &[&DfExpr]| filtered(plan, some.to_vec());
+    Ok((!staying.is_empty()).then(|| staying.chunks(MOST_CONDITIONS).fold(filtered(below.clone(), moving), on_top)))
 }
 
 /// Whether they stay above a UNION.

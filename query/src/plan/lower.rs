@@ -106,7 +106,12 @@ impl<'a> Lower<'a> {
     /// All of these conditions, in at most [`MOST_CONDITIONS`] parts: the last has those that are too many.
     fn conjunction(&self, all: &[&Expr]) -> Result<Option<DfExpr>> {
         let (apart, rest) = all.split_at(if all.len() > MOST_CONDITIONS { MOST_CONDITIONS - 1 } else { all.len() });
-        let rest: Vec<Expr> = rest.iter().map(|e| (*e).clone()).collect();
+        // NULL keeps a row from the conditions behind it, which it would not do in `and`.
+        let known = |e: &&Expr| match e.ty.is_nullable() {
+            true => call_named("ifNull", vec![(*e).clone(), Expr::literal(Value::UInt(0), Type::UInt8)], &self.context),
+            false => Ok((*e).clone()),
+        };
+        let rest = rest.iter().map(known).collect::<Result<Vec<_>>>()?;
         let rest = (!rest.is_empty()).then(|| call_named("and", rest, &self.context)).transpose()?;
         Ok(apart.iter().copied().chain(rest.as_ref()).map(|e| self.predicate(e)).reduce(DfExpr::and))
     }

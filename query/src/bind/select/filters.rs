@@ -330,7 +330,7 @@ pub(super) fn filter_groups(
 }
 
 /// Conditions of a clause that get a filter each: these stand on each other, in every subquery.
-pub(super) const MOST_APART: usize = 16;
+const MOST_APART: usize = 16;
 
 /// The same conditions as [`MOST_APART`] at most: the last has those that are too many.
 fn few(mut all: Vec<Expr>, context: &EvalContext) -> Result<Vec<Expr>> {
@@ -486,7 +486,7 @@ pub(in crate::bind) fn filter(mut plan: Plan, predicate: Expr, place: &str) -> R
         let text = format!("Invalid type for filter in {place}: {}", predicate.ty);
         return Err(Error::new(Code::IllegalTypeOfColumnForFilter, text));
     }
-    super::of_keys::copy_below(&mut plan, &predicate);
+    super::of_keys::copy_below(&mut plan, &predicate)?;
     match predicate.as_literal() {
         Some(Value::UInt(n)) if *n != 0 => Ok(plan),
         _ => Ok(Plan::Filter { input: plan.into(), predicate }),

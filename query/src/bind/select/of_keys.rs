@@ -1,23 +1,35 @@
 //! Conditions on the keys of PARTITION BY and LIMIT BY hold for all rows of a key or for none. A copy of them stands below these, from
 //! where it reaches the scan: `… FROM (SELECT *, row_number() OVER (PARTITION BY service …) AS n …) WHERE service = 'a' AND n = 1`.
 
-use super::filters::{MOST_APART, with};
-use crate::expr::{Expr, ExprKind, may_fail};
-use crate::plan::{Col, Plan};
-use olly_types::Type;
+use super::filters::with;
+use crate::bind::call_named;
+use crate::expr::{Expr, ExprKind, empty_context, may_fail};
+use crate::plan::{Col, ColId, Plan};
+use olly_types::{Result, Type};
+use std::collections::BTreeMap;
+
+/// Filters that one clause adds: they stand on each other.
+const MOST_FILTERS: usize = 32;
 
 /// Gives a plan the parts of a condition on its rows that such keys decide.
-pub(super) fn copy_below(plan: &mut Plan, predicate: &Expr) {
+pub(super) fn copy_below(plan: &mut Plan, predicate: &Expr) -> Result<()> {
     if !has_keys(plan) {
-        return;
+        return Ok(());
     }
-    let (all, mut copies) = (predicate.operands("and"), 0);
-    for e in all.into_iter().filter(|e| e.deterministic() && !may_fail(e) && !e.columns().is_empty()) {
-        copies += usize::from(copy(plan, e));
-        if copies == MOST_APART {
-            break;
-        }
+    // Those that read the same columns find the same place.
+    let mut by_columns: BTreeMap<Vec<ColId>, Vec<Expr>> = BTreeMap::new();
+    for e in predicate.operands("and").into_iter().filter(|e| e.deterministic() && !may_fail(e)) {
+        by_columns.entry(e.columns()).or_default().push(e.clone());
     }
+    let mut filters = 0;
+    for (_, alike) in by_columns.into_iter().filter(|(columns, _)| !columns.is_empty()) {
+        let all = match <[Expr; 1]>::try_from(alike) {
+            Ok([only]) => only,
+            Err(several) => call_named("and", several, &empty_context())?,
+        };
+        filters += usize::from(filters < MOST_FILTERS && copy(plan, &all));
+    }
+    Ok(())
 }
 
 fn has_keys(plan: &Plan) -> bool {
