@@ -113,7 +113,7 @@ def test_a_join_keeps_a_file_that_is_its_smaller_side(db, server):
 
 def test_a_correlated_subquery_sees_the_rows_that_its_query_sees(db, server, table):
     below = "(SELECT count() FROM numbers(3) WHERE number < r)"
-    file = given(server, "drawn.tsv", b"\\N\n" * 600_000).replace("n UInt64", "r UInt64 DEFAULT rand64() % 3")
+    file = given(server, "drawn.tsv", b"\\N\n" * 600_000).replace("n UInt64", "r UInt64 DEFAULT rand64() % 3 + 1")
     assert db.one(f"SELECT countIf(r = found) FROM (SELECT r, {below} AS found FROM {file})") == 600_000
     db.query(f"INSERT INTO t SELECT {below}, '' FROM input('r UInt8, s String') FORMAT TSV", (b"2\t" + b"x" * 1000 + b"\n") * 40_000)
     assert db.one("SELECT sum(n) FROM t") == 80_000

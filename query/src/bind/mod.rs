@@ -128,7 +128,7 @@ pub(crate) use summed::map_to_sum;
 pub use table_function::{HERE as TABLE_FUNCTIONS, KNOWN as REFUSED_TABLE_FUNCTIONS};
 pub(crate) use union::with_mode;
 pub(crate) use virtuals::is_virtual;
-pub(crate) use work::substituted;
+pub(crate) use work::{GAINED, nodes_with, substituted};
 
 /// Runs a bound subquery while binding: rows of its columns.
 pub type RunSubquery<'a> = &'a dyn Fn(Bound, Take<'_>) -> Result<()>;

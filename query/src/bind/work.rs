@@ -247,9 +247,9 @@ fn levels(ty: &Type) -> usize {
     }
 }
 
-/// An expression over a list's columns as one over the list's input; None where that would have more than `most` nodes, or be too deep.
-/// Asked before it is made: each subquery of a chain may double it. It is taken, so that who goes down a plan holds one at a time.
-pub(crate) fn substituted(e: Expr, list: &[(Col, Expr)], most: usize) -> Option<Expr> {
+/// The nodes that an expression would have with the `value`s of its columns in their places; None where it would be too deep. Asked
+/// before it is made: each subquery of a chain may double it.
+pub(crate) fn nodes_with<'e>(e: &Expr, value: impl Fn(ColId) -> Option<&'e Expr>) -> Option<usize> {
     /// Nodes and levels, with those that are known in the places of columns.
     fn size(e: &Expr, known: &HashMap<ColId, (usize, usize)>) -> (usize, usize) {
         if let Some(own) = e.as_column().and_then(|id| known.get(&id)) {
@@ -258,15 +258,20 @@ pub(crate) fn substituted(e: Expr, list: &[(Col, Expr)], most: usize) -> Option<
         let below = e.children().iter().map(|child| size(child, known));
         below.fold((1, 1), |(nodes, depth), (more, own)| (nodes + more, depth.max(own + 1)))
     }
-    let read = e.columns();
-    let values = list.iter().filter(|(c, _)| read.binary_search(&c.id).is_ok());
-    let known: HashMap<ColId, (usize, usize)> = values.map(|(c, own)| (c.id, size(own, &HashMap::new()))).collect();
-    let (nodes, depth) = size(&e, &known);
-    (nodes <= most && depth <= DEEPEST).then(|| super::select::with(&e, list))
+    let known = e.columns().into_iter().filter_map(|id| Some((id, size(value(id)?, &HashMap::new())))).collect();
+    let (nodes, depth) = size(e, &known);
+    (depth <= DEEPEST).then_some(nodes)
 }
 
-/// Nodes that the conditions of one clause may gain together where they are [`substituted`].
-pub(super) const GAINED: usize = 200_000;
+/// An expression over a list's columns as one over the list's input; None where that would have more than `most` nodes, or be too deep.
+/// It is taken, so that who goes down a plan holds one at a time.
+pub(crate) fn substituted(e: Expr, list: &[(Col, Expr)], most: usize) -> Option<Expr> {
+    let value = |id| list.iter().find(|(c, _)| c.id == id).map(|(_, own)| own);
+    (nodes_with(&e, value)? <= most).then(|| super::select::with(&e, list))
+}
+
+/// Nodes that the expressions of one clause may gain together where they are [`substituted`].
+pub(crate) const GAINED: usize = 200_000;
 
 /// Nodes that the copies of one expression may have where no binder counts them: some hundred MiB.
 const COPIED: usize = 2_000_000;

@@ -7,6 +7,7 @@ use super::node::only;
 use super::rows::RowOperator;
 use crate::agg::States;
 use crate::agg::combinator::Resolved;
+use crate::bind::{GAINED, nodes_with};
 use crate::engine::Block;
 use crate::expr::{Expr, ExprKind, eval, internal, meter};
 use crate::func::Column;
@@ -254,7 +255,14 @@ impl TotalsBelow {
         windows: &[OverTotals],
         others: &BTreeSet<ColId>,
     ) -> Result<Totals> {
+        let gained = std::cell::Cell::new(0);
         let put = |e: &Expr| {
+            let nodes = nodes_with(e, |id| self.value(id)).unwrap_or(usize::MAX);
+            gained.set(nodes.saturating_sub(e.nodes()).saturating_add(gained.get()));
+            if gained.get() > GAINED {
+                let text = "Query is too big: its totals with the expressions of its subqueries in the places of their columns";
+                return Err(Error::new(Code::TooBigAst, text));
+            }
             let mut missing = false;
             let e = e.rewrite(&mut |x| match x.kind {
                 ExprKind::Column(id) if windows.iter().any(|window| window.column.id == id) => Some(x.clone()),
