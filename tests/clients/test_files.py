@@ -320,3 +320,28 @@ def test_the_name_beside_a_taken_one_has_one_writer(db, server):
     with ThreadPoolExecutor(2) as pool:
         list(pool.map(lambda name: server.query(insert(name), engine_file_allow_create_multiple_files=1), ["a", "a.1"]))
     assert db.one("SELECT count() FROM file('beside/*.parquet')") == 30
+
+
+@pytest.mark.parametrize("fmt, code", [("Parquet", 117), ("Arrow", 33), ("ArrowStream", 117), ("Avro", 117)])
+def test_a_file_whose_writer_has_left_no_byte(db, server, fmt, code):
+    given(server, f"left.1.{fmt}", b"")
+    db.query(f"INSERT INTO FUNCTION file('left.2.{fmt}', {fmt}) SELECT 7 AS n")
+    sql = f"SELECT n FROM file('left.*.{fmt}', {fmt})"
+    assert refused(db, sql) == code
+    assert db.rows(sql, engine_file_skip_empty_files=1) == [[7]]
+
+
+def test_folders_beside_a_given_structure_are_virtual(db):
+    """As chDB 26.9 answers."""
+    db.query("INSERT INTO FUNCTION file('virtual/day=2027-01-01/k=2/a.parquet') SELECT 1 AS id")
+    assert db.rows("SELECT *, day FROM file('virtual/*/*/*.parquet', Parquet, 'id UInt64, k Int8')") == [[1, 2, "2027-01-01"]]
+    db.query("CREATE TABLE ids (id UInt64) ORDER BY id")
+    db.query("INSERT INTO ids SELECT * FROM file('virtual/*/*/*.parquet')")
+    assert db.rows("SELECT * FROM ids") == [[1]]
+
+
+def test_a_column_of_parquet_that_nobody_reads_does_not_fail(db):
+    db.query("INSERT INTO FUNCTION file('unread.parquet') SELECT 1 AS id, 'x' AS body")
+    file = "file('unread.parquet', Parquet, 'id UInt64, body Int32')"
+    assert db.one(f"SELECT sum(id) FROM {file}") == 1
+    assert refused(db, f"SELECT sum(body) FROM {file}") == 6

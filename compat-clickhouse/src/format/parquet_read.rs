@@ -47,6 +47,8 @@ const VALUES: usize = 1 << 20;
 const ROWS: usize = 65_409;
 /// Bytes of one batch, if its rows are of the file's average size.
 const BYTES: usize = 32 << 20;
+/// The same of a file on the disk, of which several batches are on their way at once, each beside its pages.
+const BYTES_OF_DISK: usize = 4 << 20;
 
 impl ParquetReader {
     /// `columns`: those of the table.
@@ -74,9 +76,10 @@ impl ParquetReader {
                 let held = sent + check_footer(&ends)?;
                 input.keep(held)?;
                 let meter = Meter::new(input.memory(), input.cancel());
+                let bytes = (held, if sent > 0 { BYTES } else { BYTES_OF_DISK });
                 let (verify, wanted) = (self.verify, &self.wanted);
                 let rows = guarded(|| {
-                    open(file, Footer::of(ends.into())?, held, meter, verify, |name| wanted.may_need(name))
+                    open(file, Footer::of(ends.into())?, bytes, meter, verify, |name| wanted.may_need(name))
                 })?;
                 self.rows.insert(rows)
             }
@@ -119,11 +122,11 @@ impl Footer {
     }
 }
 
-/// `held`: the memory of the file and its footer. No page is decoded yet.
+/// `held`: the memory of the file and its footer; `of_a_batch`: as [`BYTES`]. No page is decoded yet.
 fn open(
     file: ParquetFile,
     Footer { metadata, ref schema, viewed }: Footer,
-    held: usize,
+    (held, of_a_batch): (usize, usize),
     meter: Meter,
     verify: bool,
     is_needed: impl Fn(&str) -> bool,
@@ -146,7 +149,7 @@ fn open(
     let mut source = Source { file, metadata, meter: Arc::new(Mutex::new(meter)), rows };
     let of_a_row = sizes.values / source.num_rows().max(1);
     // A footer may say 0 of groups that have rows, and a batch of 0 rows would be the end.
-    source.rows = rows.min(told.max(source.num_rows())).min((BYTES / of_a_row.max(1)).max(1));
+    source.rows = rows.min(told.max(source.num_rows())).min((of_a_batch / of_a_row.max(1)).max(1));
     let batches =
         ParquetRecordBatchReader::try_new_with_row_groups(&levels, &source, source.rows, None).map_err(bad)?;
     Ok(Rows { batches, fields, held: held + sizes.largest + sizes.decoders, meter: source.meter })

@@ -6,8 +6,8 @@ use crate::http::{Encoder, Encoding, unpacking};
 use crate::input::{Held, Pieces};
 use olly_query::engine::files::{MoreBytes, PackedFile};
 use olly_query::engine::{Block, FileFormat, NextBlock, RowsEncoder, SystemContext};
-use olly_types::Result;
 use olly_types::budget::Reservation;
+use olly_types::{Code, Error, Result};
 
 /// A file's bytes without their compression, until the query must end. What unpacks them is held of the same budget as `memory`.
 fn unpacked(file: &PackedFile, cx: &SystemContext<'_>, memory: &Reservation) -> Result<MoreBytes> {
@@ -54,6 +54,22 @@ pub fn head(file: PackedFile, name: Option<&str>, cx: &SystemContext<'_>, memory
         }
     }
     Ok(head)
+}
+
+/// Refuses a file without bytes in a format that has some even without rows: its writer has failed.
+pub fn check_not_empty(file: &PackedFile, name: &str) -> Result<()> {
+    let code = match format::input(name)?.kind {
+        Kind::Parquet | Kind::ArrowStream | Kind::Avro => Code::IncorrectData,
+        Kind::Arrow => Code::CannotReadAllData,
+        _ => return Ok(()),
+    };
+    if file.files.look(&file.name)?.is_some_and(|(size, _)| size == 0) {
+        let path = file.files.path(&file.name);
+        let text =
+            format!("{name} file too short: {path} has 0 bytes. engine_file_skip_empty_files = 1 passes over it");
+        return Err(Error::new(code, text));
+    }
+    Ok(())
 }
 
 /// The blocks that a reader makes of a file.

@@ -169,6 +169,7 @@ impl SystemTables for Tables {
     ) -> Result<NextBlock> {
         let mut options = format_options(cx)?;
         options.defaults_for_omitted_fields = tells_omitted;
+        files::check_not_empty(&file, name)?;
         files::decoder(format::reader(name, columns, &options)?, file, cx, memory)
     }
 

@@ -8,6 +8,7 @@ use crate::exec::file_rows::{FileRows, Found, partition_keys};
 use crate::expr::Expr;
 use crate::plan::Plan;
 use crate::sql::ast;
+use olly_types::error::tried;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -122,8 +123,8 @@ impl Binder<'_> {
         let file = self.named_file(f)?;
         let settings = Rc::clone(&self.settings.borrow());
         let context = SystemContext { is_stored: f.form.is_stored(), ..self.env.system_context(&settings) };
-        let mut found = self.found(&file)?;
-        let (format, mut columns) = self.format_and_columns(&file, &mut found, &context)?;
+        let found = self.found(&file)?;
+        let (format, mut columns) = self.format_and_columns(&file, &found, &context)?;
         // The first file says which columns are folders.
         let mut keys = Vec::new();
         if let Some(first) = found.first() {
@@ -139,10 +140,18 @@ impl Binder<'_> {
         }
         // The statement would read its own rows, or find that it has emptied the file.
         let is_written = found.iter().any(|own| Some((own.size, own.changed)) == self.written_file.get());
-        let (fills, shown) = (self.fills(&format, &file.defaults)?, columns.len());
+        // Beside a given structure other folders are virtual columns.
+        let shown = file.structure.as_ref().map_or(columns.len(), Vec::len);
+        let fills = self.fills(&format, &file.defaults)?;
         let (env, settings) = (Arc::clone(self.env), settings.as_ref().clone());
         let rows = Arc::new(FileRows { env, settings, file, found, format, columns, keys, fills });
-        let rows = match rows.whole(if is_written { u64::MAX } else { DataRows::FEW_BYTES })? {
+        let whole = match is_written {
+            true => rows.whole(u64::MAX)?,
+            // What fails may be in a column that nobody reads.
+            false if rows.is_read_by_columns() => tried(rows.whole(DataRows::FEW_BYTES))?.flatten(),
+            false => rows.whole(DataRows::FEW_BYTES)?,
+        };
+        let rows = match whole {
             Some(block) => DataRows::Whole(block),
             None => DataRows::Streamed(rows.header(), rows),
         };
@@ -173,6 +182,7 @@ impl Binder<'_> {
             self.env.cancel.check()?;
             let is_known = file.structure.is_some() || !found.is_empty();
             match file.files.look(&name)? {
+                Some((0, _)) if self.settings().bool_or("engine_file_skip_empty_files", false)? => {}
                 Some((size, changed)) => found.push(Found { name, size, changed }),
                 None if is_known && self.settings().bool_or("engine_file_empty_if_not_exists", false)? => {}
                 None => {
@@ -184,11 +194,11 @@ impl Binder<'_> {
         Ok(found)
     }
 
-    /// As the call says them, or else the first file that is not empty, before which none stays `found`.
+    /// As the call says them, or else the first file that is not empty.
     fn format_and_columns(
         &self,
         file: &NamedFile,
-        found: &mut Vec<Found>,
+        found: &[Found],
         context: &SystemContext<'_>,
     ) -> Result<(String, Vec<(String, Type)>)> {
         if let (Some(format), Some(columns)) = (&file.format, &file.structure) {
@@ -206,7 +216,6 @@ impl Binder<'_> {
             };
             let known = file.structure.clone().or(shown);
             let columns = known.map_or_else(|| system.describe(&format, &head, context), Ok)?;
-            found.drain(..at);
             return Ok((format, columns));
         }
         let text = "The table structure cannot be extracted, because there are no files with provided path";

@@ -51,8 +51,7 @@ impl std::fmt::Debug for FileRows {
 
 impl Batches for FileRows {
     fn open(self: Arc<Self>, read: &[usize]) -> NextBatch {
-        // Other formats go through all values anyway, and a default may read any column.
-        if self.fills || !self.format.eq_ignore_ascii_case("Parquet") {
+        if !self.is_read_by_columns() {
             return streamed(&self.env, self.blocks());
         }
         // Without any column of the data there would be no rows.
@@ -82,6 +81,11 @@ impl FileRows {
     /// The columns of its blocks.
     pub fn header(&self) -> Vec<(String, Type)> {
         self.columns.iter().cloned().chain(self.virtual_columns().map(|(name, ty)| (name.to_string(), ty))).collect()
+    }
+
+    /// Whether columns that nobody reads are left out. Other formats go through all values anyway, and a default may read any column.
+    pub fn is_read_by_columns(&self) -> bool {
+        !self.fills && self.format.eq_ignore_ascii_case("Parquet")
     }
 
     fn size(&self) -> u64 {
