@@ -116,7 +116,7 @@ def test_the_defaults_of_wide_dictionaries_are_asked_for(small):
     refused(small, f"SELECT {nulls} FORMAT Native", allow_suspicious_fixed_string_types=1, allow_suspicious_low_cardinality_types=1)
 
 
-def test_symbols_of_avro_in_the_arrays_of_a_tuple(small):
+def test_symbols_of_avro_in_the_arrays_of_a_tuple(small, db):
     def long(n):
         return bytes([2 * n & 127 | 128, 2 * n >> 7 & 127 | 128, 2 * n >> 14])
 
@@ -126,9 +126,11 @@ def test_symbols_of_avro_in_the_arrays_of_a_tuple(small):
     items = [{"type": "enum", "name": "e", "symbols": [WORD]}, *["e"] * 15]
     schema = json.dumps(record("r", [("a", record("q", [(f"f{i}", {"type": "array", "items": item}) for i, item in enumerate(items)]))])).encode()
     row, mark = (long(3000) + bytes(3001)) * len(items), bytes(16)
-    small.query(f"CREATE TABLE t (a Tuple({', '.join(f'f{i} Array(String)' for i in range(len(items)))})) ENGINE = Null")
     file = b"Obj\x01\x02\x16avro.schema" + long(len(schema)) + schema + b"\0" + mark + long(1) + long(len(row)) + row + mark
-    refused(small, "INSERT INTO t FORMAT Avro", 131, body=file)
+    # The first has no memory for as much as a row may have.
+    for server, code in (small, 241), (db, 131):
+        server.query(f"CREATE TABLE t (a Tuple({', '.join(f'f{i} Array(String)' for i in range(len(items)))})) ENGINE = Null")
+        refused(server, "INSERT INTO t FORMAT Avro", code, body=file)
 
 
 def test_a_set_counts_once_in_each_place(own):
