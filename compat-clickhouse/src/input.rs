@@ -283,16 +283,53 @@ impl Input for Dripping<'_> {
     }
 }
 
+/// Bytes that a source gets at once.
+pub const CHUNK: usize = 64 << 10;
+
+/// What has come of a source and is not consumed yet.
+#[derive(Default)]
+pub struct Buffer {
+    bytes: Vec<u8>,
+    from: usize,
+}
+
+impl Buffer {
+    pub fn of(bytes: Vec<u8>) -> Buffer {
+        Buffer { bytes, from: 0 }
+    }
+
+    pub fn unread(&self) -> &[u8] {
+        self.bytes.get(self.from..).unwrap_or(&[])
+    }
+
+    /// Drops the first `n` bytes, or all.
+    pub fn consume(&mut self, n: usize) {
+        self.from += n;
+        if self.from >= self.bytes.len() {
+            self.bytes.clear();
+            self.from = 0;
+        }
+    }
+
+    /// For appending to.
+    pub fn tail(&mut self) -> &mut Vec<u8> {
+        // What is unread moves only once that makes room for a chunk.
+        if self.from >= CHUNK {
+            self.bytes.drain(..std::mem::take(&mut self.from));
+        }
+        &mut self.bytes
+    }
+}
+
 /// Bytes that nobody has to wait for, such as those of a file, buffered.
 pub struct Pieces {
     next: MoreBytes,
-    buffer: Vec<u8>,
-    from: usize,
+    buffer: Buffer,
 }
 
 impl Pieces {
     pub fn new(next: MoreBytes) -> Self {
-        Pieces { next, buffer: Vec::new(), from: 0 }
+        Pieces { next, buffer: Buffer::default() }
     }
 
     /// What is buffered once that is `n` bytes, or all that there are.
@@ -302,18 +339,17 @@ impl Pieces {
     }
 
     fn fetch(&mut self) -> Result<bool> {
-        self.buffer.drain(..std::mem::take(&mut self.from));
-        (self.next)(&mut self.buffer)
+        (self.next)(self.buffer.tail())
     }
 }
 
 #[async_trait]
 impl Input for Pieces {
     fn buffered(&self) -> &[u8] {
-        self.buffer.get(self.from..).unwrap_or(&[])
+        self.buffer.unread()
     }
     fn consume(&mut self, n: usize) {
-        self.from = (self.from + n).min(self.buffer.len());
+        self.buffer.consume(n);
     }
     async fn more(&mut self) -> Result<bool> {
         self.fetch()
@@ -323,43 +359,32 @@ impl Input for Pieces {
 /// A reader such as a socket, buffered.
 pub struct Reader<R> {
     reader: R,
-    buffer: Vec<u8>,
-    from: usize,
+    buffer: Buffer,
     patience: Option<Duration>,
 }
 
-/// Bytes asked of a reader at once.
-const CHUNK: usize = 64 << 10;
-
 impl<R: AsyncRead + Unpin + Send> Reader<R> {
     pub fn new(reader: R) -> Self {
-        Reader { reader, buffer: Vec::new(), from: 0, patience: None }
+        Reader { reader, buffer: Buffer::default(), patience: None }
     }
 }
 
 #[async_trait]
 impl<R: AsyncRead + Unpin + Send> Input for Reader<R> {
     fn buffered(&self) -> &[u8] {
-        self.buffer.get(self.from..).unwrap_or(&[])
+        self.buffer.unread()
     }
     fn consume(&mut self, n: usize) {
-        self.from = (self.from + n).min(self.buffer.len());
-        if self.from == self.buffer.len() {
-            // What a large packet took must not stay with an idle connection.
-            if self.buffer.capacity() > 2 * CHUNK {
-                self.buffer = Vec::new();
-            }
-            self.buffer.clear();
-            self.from = 0;
+        self.buffer.consume(n);
+        // What a large packet took must not stay with an idle connection.
+        if self.buffer.unread().is_empty() && self.buffer.bytes.capacity() > 2 * CHUNK {
+            self.buffer = Buffer::default();
         }
     }
     async fn more(&mut self) -> Result<bool> {
-        if self.from >= CHUNK {
-            self.buffer.drain(..self.from);
-            self.from = 0;
-        }
-        self.buffer.reserve(CHUNK);
-        let read = self.reader.read_buf(&mut self.buffer);
+        let tail = self.buffer.tail();
+        tail.reserve(CHUNK);
+        let read = self.reader.read_buf(tail);
         let read = match self.patience {
             None => read.await,
             Some(limit) => tokio::time::timeout(limit, read).await.map_err(|_| {

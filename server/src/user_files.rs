@@ -4,7 +4,7 @@
 
 use olly_query::engine::files::{Files, MoreBytes, Ranges};
 use olly_types::{Code, Error, Result, UnixNanos};
-use std::io::{ErrorKind, Read, Write};
+use std::io::{ErrorKind, Write};
 use std::os::unix::fs::FileExt;
 use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
@@ -155,12 +155,6 @@ impl Files for UserFiles {
             }
         };
         Ok(Ranges { size: first.0, read: Box::new(read) })
-    }
-
-    fn head(&self, name: &str, bytes: u64) -> Result<Vec<u8>> {
-        let (path, mut head) = (self.resolve(name)?, Vec::new());
-        let read = std::fs::File::open(&path).and_then(|file| file.take(bytes).read_to_end(&mut head));
-        read.map(|_| head).map_err(|e| failed(&path, &e))
     }
 
     fn write(&self, name: &str, data: &[u8], anew: bool) -> Result<()> {

@@ -5,7 +5,7 @@
 use super::encode::Encoding;
 use super::feed::{BrotliStream, Feed, Lz4Frames, ZlibStreams};
 use super::guard::Guarded;
-use crate::input::{Input, Pieces, asked_for};
+use crate::input::{Buffer, CHUNK, Input, Pieces, asked_for};
 use async_trait::async_trait;
 use http_body_util::BodyExt;
 use olly_query::engine::files::MoreBytes;
@@ -13,8 +13,6 @@ use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result};
 use std::io::{ErrorKind, Read};
 
-/// Decoded at once.
-const CHUNK: usize = 64 << 10;
 /// The largest window of a zstd frame, as a power of two: what a sender of this content encoding may ask for (RFC 9659).
 const ZSTD_WINDOW_LOG: u32 = 23;
 /// Memory that an xz decoder may take: enough for what all presets up to 7 make.
@@ -43,8 +41,7 @@ pub struct BodyInput {
     unpacked: usize,
     /// The decoder was given bytes. A body without any is empty in every encoding.
     begun: bool,
-    buffer: Vec<u8>,
-    from: usize,
+    buffer: Buffer,
 }
 
 enum Source {
@@ -70,12 +67,12 @@ impl BodyInput {
                 Source::Encoded(body, encoding, feed, decoder)
             }
         };
-        Ok(BodyInput { source, held, unpacked: 0, begun: false, buffer: Vec::new(), from: 0 })
+        Ok(BodyInput { source, held, unpacked: 0, begun: false, buffer: Buffer::default() })
     }
 
     /// A body that was read already.
     pub fn read(bytes: Vec<u8>, held: Reservation) -> BodyInput {
-        BodyInput { source: Source::Empty, held, unpacked: 0, begun: false, buffer: bytes, from: 0 }
+        BodyInput { source: Source::Empty, held, unpacked: 0, begun: false, buffer: Buffer::of(bytes) }
     }
 
     /// Reads up to `most` bytes ahead; true when the body ended before. `held` is made twice what is there: a copy of it
@@ -190,15 +187,11 @@ async fn frame(body: &mut Guarded) -> Result<Option<bytes::Bytes>> {
 #[async_trait]
 impl Input for BodyInput {
     fn buffered(&self) -> &[u8] {
-        self.buffer.get(self.from..).unwrap_or(&[])
+        self.buffer.unread()
     }
 
     fn consume(&mut self, n: usize) {
-        self.from = (self.from + n).min(self.buffer.len());
-        if self.from == self.buffer.len() {
-            self.buffer.clear();
-            self.from = 0;
-        }
+        self.buffer.consume(n);
     }
 
     async fn more(&mut self) -> Result<bool> {
@@ -239,11 +232,7 @@ impl Input for BodyInput {
             self.held.resize(0)?;
             return Ok(false);
         };
-        if self.from >= CHUNK {
-            self.buffer.drain(..self.from);
-            self.from = 0;
-        }
-        self.buffer.extend_from_slice(&chunk);
+        self.buffer.tail().extend_from_slice(&chunk);
         Ok(true)
     }
 

@@ -4,7 +4,7 @@
 
 use super::request::Parameters;
 use crate::format;
-use crate::input::{Held, Input, asked_for};
+use crate::input::{Buffer, Held, Input, asked_for};
 use crate::service::Service;
 use async_trait::async_trait;
 use olly_query::engine::InsertSink;
@@ -62,35 +62,32 @@ pub(super) async fn statement(
 
 /// Bytes of the query's text, then the rest of the body.
 struct Chain<'a> {
-    head: Vec<u8>,
-    from: usize,
+    head: Buffer,
     rest: &'a mut dyn Input,
 }
 
 #[async_trait]
 impl Input for Chain<'_> {
     fn buffered(&self) -> &[u8] {
-        if self.from < self.head.len() { self.head.get(self.from..).unwrap_or(&[]) } else { self.rest.buffered() }
+        if self.head.unread().is_empty() { self.rest.buffered() } else { self.head.unread() }
     }
     fn consume(&mut self, n: usize) {
-        let of_head = n.min(self.head.len() - self.from);
-        self.from += of_head;
+        let of_head = n.min(self.head.unread().len());
+        self.head.consume(of_head);
         self.rest.consume(n - of_head);
     }
     async fn more(&mut self) -> Result<bool> {
-        if self.from < self.head.len() {
-            // The head grows by what is there, so that a row may span both.
-            if self.rest.buffered().is_empty() && !self.rest.more().await? {
-                return Ok(false);
-            }
-            self.head.drain(..self.from);
-            self.from = 0;
-            self.head.extend_from_slice(self.rest.buffered());
-            let n = self.rest.buffered().len();
-            self.rest.consume(n);
-            return Ok(true);
+        if self.head.unread().is_empty() {
+            return self.rest.more().await;
         }
-        self.rest.more().await
+        // The head grows by what is there, so that a row may span both.
+        if self.rest.buffered().is_empty() && !self.rest.more().await? {
+            return Ok(false);
+        }
+        self.head.tail().extend_from_slice(self.rest.buffered());
+        let n = self.rest.buffered().len();
+        self.rest.consume(n);
+        Ok(true)
     }
 }
 
@@ -114,7 +111,7 @@ pub(super) async fn insert(
     // What the URL's text ends with may be line feeds.
     let head = sql.get(start..prefix).filter(|h| !h.trim_ascii().is_empty()).unwrap_or(&[]).to_vec();
     input.consume(start.saturating_sub(prefix));
-    let mut data = Chain { head, from: 0, rest: input };
+    let mut data = Chain { head: Buffer::of(head), rest: input };
     let mut held = sink.hold();
     loop {
         let mut source = Held::new(&mut data, &mut held).until(&sink.cancel);

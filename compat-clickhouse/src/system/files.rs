@@ -63,7 +63,7 @@ pub fn check_not_empty(file: &PackedFile, name: &str) -> Result<()> {
         Kind::Arrow => Code::CannotReadAllData,
         _ => return Ok(()),
     };
-    if file.files.look(&file.name)?.is_some_and(|(size, _)| size == 0) {
+    if file.size == 0 {
         let path = file.files.path(&file.name);
         let text =
             format!("{name} file too short: {path} has 0 bytes. engine_file_skip_empty_files = 1 passes over it");

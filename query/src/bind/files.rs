@@ -4,7 +4,7 @@ use super::{Binder, Source};
 use crate::engine::files::{Files, PackedFile, is_in_archive, is_pattern, matching, told_by};
 use crate::engine::{Block, SystemContext, Used};
 use crate::exec::batches::DataRows;
-use crate::exec::file_rows::{FileRows, Found, partition_keys};
+use crate::exec::file_rows::{FileRows, Found, partition_keys, virtual_columns};
 use crate::expr::Expr;
 use crate::plan::Plan;
 use crate::sql::ast;
@@ -41,8 +41,9 @@ impl NamedFile {
     }
 
     /// One of the files that it means.
-    pub fn one(&self, name: &str) -> PackedFile {
-        PackedFile { files: Arc::clone(&self.files), name: name.to_string(), compression: self.compression_of(name) }
+    pub fn one(&self, Found { name, size, .. }: &Found) -> PackedFile {
+        let compression = self.compression_of(name);
+        PackedFile { files: Arc::clone(&self.files), name: name.clone(), size: *size, compression }
     }
 }
 
@@ -144,7 +145,8 @@ impl Binder<'_> {
         let shown = file.structure.as_ref().map_or(columns.len(), Vec::len);
         let fills = self.fills(&format, &file.defaults)?;
         let (env, settings) = (Arc::clone(self.env), settings.as_ref().clone());
-        let rows = Arc::new(FileRows { env, settings, file, found, format, columns, keys, fills });
+        let virtuals = virtual_columns(&columns);
+        let rows = Arc::new(FileRows { env, settings, file, found, format, columns, virtuals, keys, fills });
         let whole = match is_written {
             true => rows.whole(u64::MAX)?,
             // What fails may be in a column that nobody reads.
@@ -206,7 +208,7 @@ impl Binder<'_> {
         }
         let (system, mut held) = (&self.env.shared.system, self.env.memory.empty());
         for (at, own) in found.iter().enumerate() {
-            let head = system.head(file.one(&own.name), file.format.as_deref(), context, &mut held)?;
+            let head = system.head(file.one(own), file.format.as_deref(), context, &mut held)?;
             if head.is_empty() && at + 1 < found.len() {
                 continue;
             }

@@ -17,8 +17,6 @@ pub trait Files: Send + Sync + std::fmt::Debug {
     fn open(&self, name: &str) -> Result<MoreBytes>;
     /// The same by places. Error 33 where it changes meanwhile.
     fn ranges(&self, name: &str) -> Result<Ranges>;
-    /// Its first bytes, so many at most.
-    fn head(&self, name: &str, bytes: u64) -> Result<Vec<u8>>;
     /// Writes behind what the file has, or in place of it.
     fn write(&self, name: &str, data: &[u8], anew: bool) -> Result<()>;
     /// Takes away what stands behind so many bytes.
@@ -35,10 +33,20 @@ pub struct Ranges {
     pub read: Box<dyn Fn(u64, &mut [u8]) -> Result<()> + Send + Sync>,
 }
 
+impl Ranges {
+    /// Its first bytes, so many at most.
+    pub fn head(&self, bytes: u64) -> Result<Vec<u8>> {
+        let mut head = vec![0; bytes.min(self.size) as usize];
+        (self.read)(0, &mut head).map(|()| head)
+    }
+}
+
 /// A file whose rows are to be read.
 pub struct PackedFile {
     pub files: std::sync::Arc<dyn Files>,
     pub name: String,
+    /// When the query found it.
+    pub size: u64,
     /// `gzip`, `zstd`, …
     pub compression: Option<String>,
 }

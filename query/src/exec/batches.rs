@@ -1,6 +1,7 @@
 //! [`Batches`] as a leaf, and blocks of data as such.
 
 use super::QueryEnv;
+use super::guard::TARGET;
 use super::source::{Pull, SourceExec};
 use crate::engine::Block;
 use crate::plan::lower::schema_of;
@@ -49,11 +50,9 @@ impl TableProvider for BatchesTable {
         let all: Vec<usize> = (0..self.schema.fields().len()).collect();
         let shown: Vec<usize> = projection.unwrap_or(&all).clone();
         let schema = Arc::new(self.schema.project(&shown)?);
-        let (mut next, out) =
-            (in_pieces(Arc::clone(&self.rows).open(&shown), self.most, u64::MAX), Arc::clone(&schema));
+        let (mut next, out) = (in_pieces(Arc::clone(&self.rows).open(&shown), shown, self.most), Arc::clone(&schema));
         let pull: Pull = Box::new(move || {
-            let Some((arrays, n)) = next()? else { return Ok(None) };
-            let columns = shown.iter().filter_map(|i| arrays.get(*i)).cloned().collect();
+            let Some((columns, n)) = next()? else { return Ok(None) };
             let options = RecordBatchOptions::new().with_row_count(Some(n));
             RecordBatch::try_new_with_options(Arc::clone(&out), columns, &options)
                 .map(Some)
@@ -63,15 +62,16 @@ impl TableProvider for BatchesTable {
     }
 }
 
-/// The same rows in batches of so many rows, and about so many bytes, at most.
-fn in_pieces(mut next: NextBatch, most_rows: usize, most_bytes: u64) -> NextBatch {
+/// The columns at these places, in batches of so many rows, and of about [`TARGET`] bytes, at most.
+fn in_pieces(mut next: NextBatch, shown: Vec<usize>, most_rows: usize) -> NextBatch {
     let (mut arrays, mut left, mut step) = (Vec::new(), 0..0, 0);
     Box::new(move || {
         while left.is_empty() {
             arrays.clear();
-            let Some((columns, rows)) = next()? else { return Ok(None) };
+            let Some((all, rows)) = next()? else { return Ok(None) };
+            let columns: Vec<_> = shown.iter().filter_map(|at| all.get(*at)).cloned().collect();
             let bytes: u64 = columns.iter().map(olly_types::batch::value_bytes).sum();
-            step = rows.div_ceil(bytes.div_ceil(most_bytes).max(1) as usize).min(most_rows);
+            step = rows.div_ceil(bytes.div_ceil(TARGET).max(1) as usize).min(most_rows);
             (arrays, left) = (columns, 0..rows);
         }
         let (from, rows) = (left.start, step.min(left.len()));
@@ -96,7 +96,7 @@ impl DataRows {
 /// Blocks that are decoded while the query runs, as its batches.
 pub fn streamed(env: &QueryEnv, mut next: impl FnMut() -> Result<Option<Block>> + Send + 'static) -> NextBatch {
     let (counters, mut held, mut before) = (Arc::clone(&env.counters), env.memory.empty(), 0);
-    let blocks: NextBatch = Box::new(move || {
+    Box::new(move || {
         let Some(block) = next()? else {
             held.resize(0)?;
             return Ok(None);
@@ -106,6 +106,5 @@ pub fn streamed(env: &QueryEnv, mut next: impl FnMut() -> Result<Option<Block>> 
         held.resize(std::mem::replace(&mut before, bytes) + bytes)?;
         counters.read_rows.fetch_add(block.rows as u64, Ordering::Relaxed);
         Ok(Some((block.columns.into_iter().map(|(.., array)| array).collect(), block.rows)))
-    });
-    in_pieces(blocks, usize::MAX, super::guard::TARGET)
+    })
 }

@@ -37,7 +37,9 @@ pub struct FileRows {
     pub format: String,
     /// Without the virtual ones.
     pub columns: Vec<(String, Type)>,
-    /// Those of them whose values are folders of the path.
+    /// Of [`virtual_columns`].
+    pub virtuals: Vec<(&'static str, Type)>,
+    /// The columns whose values are folders of the path.
     pub keys: Vec<String>,
     /// Whether what the data leaves out is computed by the defaults of the structure.
     pub fills: bool,
@@ -51,23 +53,22 @@ impl std::fmt::Debug for FileRows {
 
 impl Batches for FileRows {
     fn open(self: Arc<Self>, read: &[usize]) -> NextBatch {
-        if !self.is_read_by_columns() {
-            return streamed(&self.env, self.blocks());
-        }
         // Without any column of the data there would be no rows.
         let stored =
             || self.columns.iter().zip(0..).filter(|((name, _), _)| !self.keys.contains(name)).map(|(_, at)| at);
         let any = stored().next().filter(|_| !stored().any(|at| read.contains(&at)));
-        let kept = self.columns.iter().zip(0..).filter(|(_, at)| read.contains(at) || any == Some(*at));
-        let mut next =
-            Arc::new(FileRows { columns: kept.map(|(own, _)| own.clone()).collect(), ..(*self).clone() }).blocks();
-        let header = self.header();
-        let widened = move |Block { mut columns, rows }| {
-            let taken = |(name, ty): &(String, Type)| match columns.iter().position(|(own, ..)| own == name) {
-                Some(at) => columns.swap_remove(at),
-                None => (name.clone(), ty.clone(), Arc::new(NullArray::new(rows)) as ArrayRef),
+        let (header, own) = (self.header(), self.columns.len());
+        let is_made = |at| read.contains(&at) || at < own && (!self.is_read_by_columns() || any == Some(at));
+        let made: Vec<bool> = (0..header.len()).map(is_made).collect();
+        let (columns, virtuals) = (chosen(&self.columns, &made), chosen(&self.virtuals, &made[own..]));
+        let mut next = Arc::new(FileRows { columns, virtuals, ..(*self).clone() }).blocks();
+        let widened = move |Block { columns, rows }| {
+            let mut columns = columns.into_iter();
+            let each = |((name, ty), is_made): (&(String, Type), &bool)| {
+                let unread = || (name.clone(), ty.clone(), Arc::new(NullArray::new(rows)) as ArrayRef);
+                is_made.then(|| columns.next()).flatten().unwrap_or_else(unread)
             };
-            Block { columns: header.iter().map(taken).collect(), rows }
+            Block { columns: header.iter().zip(&made).map(each).collect(), rows }
         };
         streamed(&self.env, move || Ok(next()?.map(&widened)))
     }
@@ -77,10 +78,15 @@ impl Batches for FileRows {
     }
 }
 
+fn chosen<T: Clone>(all: &[T], which: &[bool]) -> Vec<T> {
+    all.iter().zip(which).filter(|(_, is)| **is).map(|(own, _)| own.clone()).collect()
+}
+
 impl FileRows {
     /// The columns of its blocks.
     pub fn header(&self) -> Vec<(String, Type)> {
-        self.columns.iter().cloned().chain(self.virtual_columns().map(|(name, ty)| (name.to_string(), ty))).collect()
+        let virtuals = self.virtuals.iter().map(|(name, ty)| (name.to_string(), ty.clone()));
+        self.columns.iter().cloned().chain(virtuals).collect()
     }
 
     /// Whether columns that nobody reads are left out. Other formats go through all values anyway, and a default may read any column.
@@ -90,18 +96,6 @@ impl FileRows {
 
     fn size(&self) -> u64 {
         self.found.iter().map(|own| own.size).sum()
-    }
-
-    /// The columns that tell of a row's file, unless that has such of its own.
-    fn virtual_columns(&self) -> impl Iterator<Item = (&'static str, Type)> {
-        let all = [
-            ("_path", Type::low_cardinality(Type::String)),
-            ("_file", Type::low_cardinality(Type::String)),
-            ("_size", Type::nullable(Type::UInt64)),
-            ("_time", Type::nullable(Type::DateTime(None))),
-            ("_row_number", Type::nullable(Type::Int64)),
-        ];
-        all.into_iter().filter(|(name, _)| self.columns.iter().all(|(own, _)| own != name))
     }
 
     /// All rows, held for as long as the query goes on; None where they, or their files, have more bytes than that.
@@ -151,7 +145,7 @@ impl FileRows {
     fn decoder(&self, file: &Found) -> Result<NextBlock> {
         let stored: Vec<_> = self.columns.iter().filter(|(name, _)| !self.keys.contains(name)).cloned().collect();
         let (system, context) = (&self.env.shared.system, self.env.system_context(&self.settings));
-        let data = (self.file.one(&file.name), stored.as_slice());
+        let data = (self.file.one(file), stored.as_slice());
         system.decoder(&self.format, data, self.fills, &context, self.env.memory.empty())
     }
 
@@ -176,9 +170,9 @@ impl FileRows {
             block = crate::insert::with_defaults(&self.env, &given, &self.columns, &self.file.defaults)?;
         }
         as_wanted(&self.env, &mut block, &self.columns)?;
-        for (name, ty) in self.virtual_columns() {
-            let each = |value| repeat(&array_of(&[value], &ty)?, block.rows);
-            let array: ArrayRef = match name {
+        for (name, ty) in &self.virtuals {
+            let each = |value| repeat(&array_of(&[value], ty)?, block.rows);
+            let array: ArrayRef = match *name {
                 "_path" => each(Value::bytes(path.as_str()))?,
                 "_file" => each(Value::bytes(path.rsplit('/').next().unwrap_or(&path)))?,
                 "_size" => each(Value::UInt(file.size))?,
@@ -187,7 +181,7 @@ impl FileRows {
                 }
                 _ => Arc::new(Int64Array::from_iter_values(before as i64..(before + block.rows) as i64)),
             };
-            block.columns.push((name.to_string(), ty, array));
+            block.columns.push((name.to_string(), ty.clone(), array));
         }
         Ok(block)
     }
@@ -206,6 +200,18 @@ impl FileRows {
             Error::new(Code::TypeMismatch, text)
         })
     }
+}
+
+/// The columns that tell of a row's file, unless that has such of its own.
+pub fn virtual_columns(own: &[(String, Type)]) -> Vec<(&'static str, Type)> {
+    let all = [
+        ("_path", Type::low_cardinality(Type::String)),
+        ("_file", Type::low_cardinality(Type::String)),
+        ("_size", Type::nullable(Type::UInt64)),
+        ("_time", Type::nullable(Type::DateTime(None))),
+        ("_row_number", Type::nullable(Type::Int64)),
+    ];
+    all.into_iter().filter(|(name, _)| own.iter().all(|(own, _)| own != name)).collect()
 }
 
 /// Formats with types of their own may have others than those that are asked for.

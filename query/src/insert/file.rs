@@ -106,7 +106,8 @@ impl FileSink {
             kept = 0;
         }
         let behind_others = kept > 0;
-        let head = if behind_others && method == Some("snappy") { files.head(&name, HEAD)? } else { Vec::new() };
+        let head =
+            if behind_others && method == Some("snappy") { files.ranges(&name)?.head(HEAD)? } else { Vec::new() };
         let header: Vec<_> = schema.columns.iter().map(|c| (c.name.to_string(), c.ty.clone())).collect();
         let wanted = FileFormat {
             format: &format,

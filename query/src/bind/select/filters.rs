@@ -319,10 +319,10 @@ pub(super) fn filter_groups(
         let own = if keys_decide(&plan, e.clone(), e.nodes() + share)? { &mut of_keys } else { &mut others };
         own.push(e.clone());
     }
-    for e in few(others, context)? {
+    for e in few(others, MOST_APART, context)? {
         plan = filter(plan, e, place)?;
     }
-    for e in few(of_keys, context)? {
+    for e in few(of_keys, MOST_APART, context)? {
         let most = e.nodes() + GAINED;
         plan = below_groups(plan, e, most)?;
     }
@@ -332,10 +332,10 @@ pub(super) fn filter_groups(
 /// Conditions of a clause that get a filter each: these stand on each other, in every subquery.
 const MOST_APART: usize = 16;
 
-/// The same conditions as [`MOST_APART`] at most: the last has those that are too many.
-fn few(mut all: Vec<Expr>, context: &EvalContext) -> Result<Vec<Expr>> {
-    if all.len() > MOST_APART {
-        let rest = all.split_off(MOST_APART - 1);
+/// The same conditions as so many at most: the last has those that are too many.
+pub(super) fn few(mut all: Vec<Expr>, most: usize, context: &EvalContext) -> Result<Vec<Expr>> {
+    if all.len() > most {
+        let rest = all.split_off(most - 1);
         all.push(call_named("and", rest, context)?);
     }
     Ok(all)

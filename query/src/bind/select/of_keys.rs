@@ -1,8 +1,8 @@
 //! Conditions on the keys of PARTITION BY and LIMIT BY hold for all rows of a key or for none. A copy of them stands below these, from
 //! where it reaches the scan: `… FROM (SELECT *, row_number() OVER (PARTITION BY service …) AS n …) WHERE service = 'a' AND n = 1`.
 
+use super::filters::few;
 use super::filters::with;
-use crate::bind::call_named;
 use crate::expr::{Expr, ExprKind, empty_context, may_fail};
 use crate::plan::{Col, ColId, Plan};
 use olly_types::{Result, Type};
@@ -23,11 +23,9 @@ pub(super) fn copy_below(plan: &mut Plan, predicate: &Expr) -> Result<()> {
     }
     let mut filters = 0;
     for (_, alike) in by_columns.into_iter().filter(|(columns, _)| !columns.is_empty()) {
-        let all = match <[Expr; 1]>::try_from(alike) {
-            Ok([only]) => only,
-            Err(several) => call_named("and", several, &empty_context())?,
-        };
-        filters += usize::from(filters < MOST_FILTERS && copy(plan, &all));
+        for all in few(alike, 1, &empty_context())? {
+            filters += usize::from(filters < MOST_FILTERS && copy(plan, &all));
+        }
     }
     Ok(())
 }
