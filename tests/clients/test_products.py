@@ -57,6 +57,14 @@ def test_an_automaton_is_asked_for(small):
     refused(small, "SELECT multiSearchAny(materialize('a'), arrayMap(x -> repeat(toString(x), 1000), range(2000)))")
 
 
+@pytest.mark.parametrize("needles", [
+    "arrayMap(x -> repeat('a', x + 2), range(200)) || arrayMap(x -> toString(x) || repeat('a', 240), range(4000))",
+    "arrayMap(x -> char(x, 128 + intDiv(x, 256) % 16, intDiv(x, 4096)), range(4096 * 60)) || ['aa']",
+], ids=["end each other", "begin in many ways"])
+def test_an_automaton_takes_no_more_than_it_asks_for(small, needles):
+    assert small.query(f"SELECT multiSearchAny(arrayJoin(['baab', 'aba']), {needles})") == "1\n0\n"
+
+
 @pytest.mark.parametrize("link", [" INTERSECT SELECT 1", " EXCEPT SELECT 2", " UNION DISTINCT SELECT 1 UNION ALL SELECT 2"], ids=str.strip)
 def test_a_chain_of_set_operations_is_no_deeper_than_the_stack(small, link):
     assert small.query(f"SELECT min(x) FROM (SELECT 1 AS x{link * 20})") == "1\n"

@@ -190,8 +190,24 @@ fn own_needles(call: &Call<'_>) -> Result<(ListArray, Texts)> {
 /// Bytes that an automaton takes for each of its needles' while it is built, about.
 const AUTOMATON_BYTES: usize = 64;
 
+/// Bytes beside these for each two letters that needles begin with: a table of what may follow, in both of its forms, while it grows.
+const TABLE_BYTES: usize = 3 << 10;
+
 /// The longest needle for a DFA, which is built in time by the square of that.
 const LONGEST_IN_DFA: usize = 256;
+
+/// The needles that end with no other one, in order: where one of the rest is found, one of these is too. Each state of an
+/// automaton lists all needles that end there, and of these that is one at most.
+fn deciding(mut needles: Vec<Vec<u8>>) -> Vec<Vec<u8>> {
+    let turned = |needles: &mut [Vec<u8>]| {
+        needles.iter_mut().for_each(|needle| needle.reverse());
+        needles.sort_unstable();
+    };
+    turned(&mut needles);
+    needles.dedup_by(|needle, kept| needle.starts_with(kept));
+    turned(&mut needles);
+    needles
+}
 
 fn any(call: &Call<'_>, letters: Letters) -> Result<ArrayRef> {
     let texts = Texts::of(call, 0)?;
@@ -200,14 +216,13 @@ fn any(call: &Call<'_>, letters: Letters) -> Result<ArrayRef> {
     }
     // The automaton itself knows ASCII letters of either case.
     let ascii = letters.any_case && !letters.utf8;
-    let mut sought: Vec<Vec<u8>> = needles(call, letters)?.into_iter().flatten().collect();
-    // Each state lists all needles that end there.
-    sought.sort_unstable();
-    sought.dedup();
-    metered::ask(sought.iter().map(Vec::len).sum::<usize>().saturating_mul(AUTOMATON_BYTES))?;
+    let sought = deciding(needles(call, letters)?.into_iter().flatten().collect());
+    let tables = sought.chunk_by(|a, b| a.get(..2) == b.get(..2)).count();
+    metered::ask(sought.iter().map(Vec::len).sum::<usize>() * AUTOMATON_BYTES + tables * TABLE_BYTES)?;
     let automaton = AhoCorasick::builder()
         .kind(sought.iter().any(|needle| needle.len() > LONGEST_IN_DFA).then_some(AhoCorasickKind::ContiguousNFA))
         .ascii_case_insensitive(ascii)
+        .dense_depth(2)
         .build(sought)
         .map_err(|e| Error::new(Code::BadArguments, e.to_string()))?;
     let mut folded = Vec::new();
