@@ -43,6 +43,17 @@ def test_work_ends_with_its_query(small, call):
     until(small.is_idle, limit=10, what="the end of the work")
 
 
+@pytest.mark.parametrize("call", [
+    "substringUTF8(text, 4000000 + number % 9, 1)",
+    "replaceAll(text, 'ä' || repeat('ä', 99 + number % 1), '')",
+    "sipHash128(text, number)",
+], ids=lambda call: call[:10])
+def test_short_texts_of_a_long_constant_end_with_their_query(small, call):
+    sql = f"WITH repeat(repeat('ä', 1000), 5000) AS text SELECT {call} FROM numbers(1000000) FORMAT Null"
+    refused(small, sql, 159, max_execution_time=0.5)
+    until(small.is_idle, limit=3, what="the end of the work")
+
+
 @pytest.mark.parametrize("call, wanted", [
     (f"length(trimLeft({long('a', 500)} || 'c', repeat('b', 1000000) || 'a'))", 1),
     (f"length(extractKeyValuePairs({long('a', 500)} || ':b', ':', repeat(',', 500000)))", 1),

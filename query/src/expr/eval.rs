@@ -274,8 +274,9 @@ fn in_parts(
     if rows < 2 || !function.deterministic || !args.iter().all(simple) || matches!(result, Type::LowCardinality(_)) {
         return whole();
     }
-    // Who makes texts or arrays looks at the query's end itself, and each part of these might be counted with the whole constant.
-    let is_narrow = !result.base().is_compound() && !result.base().is_string();
+    // Who makes Strings or arrays looks at the query's end itself (`meter::Rows`), and each part of these might be counted with the
+    // whole constant.
+    let is_narrow = !result.base().is_compound() && !matches!(result.base(), Type::String);
     let read = |(arg, ty): (&Column, &Type)| match arg {
         Column::Array(a) => value_bytes(a),
         Column::Const(a) if is_narrow && ty.base().is_string() => value_bytes(a) * rows as u64 / SHARED,
@@ -458,6 +459,11 @@ fn nulls(
 /// A function sees no elements of rows that were sliced off: it might fail for them, and would work through all for each slice.
 fn called(function: &'static Function, call: &Call<'_>) -> Result<ArrayRef> {
     let is_slice = |arg: &Column| matches!(arg, Column::Array(a) if has_other_elements(a.as_ref()));
+    let constant = |(arg, ty): (&Column, &Type)| match arg {
+        Column::Const(a) if ty.base().is_string() => value_bytes(a) as usize,
+        _ => 0,
+    };
+    let constants: usize = call.args.iter().zip(call.types).map(constant).sum();
     let made = if call.args.iter().any(is_slice) {
         let own = |arg: &Column| match arg {
             Column::Array(a) => with_own_elements(a).map(Column::Array).map_err(internal),
@@ -465,9 +471,9 @@ fn called(function: &'static Function, call: &Call<'_>) -> Result<ArrayRef> {
         };
         let args: Vec<Column> = call.args.iter().map(own).collect::<Result<_>>()?;
         let Call { types, result, rows, context, .. } = *call;
-        (function.eval)(&Call { args: &args, types, result, rows, context })
+        meter::with_constants(constants, || (function.eval)(&Call { args: &args, types, result, rows, context }))
     } else {
-        (function.eval)(call)
+        meter::with_constants(constants, || (function.eval)(call))
     };
     // Before the function's own error: one that was told to stop may have taken its text for a wrong one.
     meter::stopped()?;

@@ -37,6 +37,8 @@ const LARGE: usize = 1 << 20;
 thread_local! {
     static CURRENT: RefCell<Vec<Current>> = const { RefCell::new(Vec::new()) };
     static PEAK: Cell<u64> = const { Cell::new(0) };
+    /// Bytes of the constant texts among the arguments of the call that runs.
+    static CONSTANTS: Cell<usize> = const { Cell::new(0) };
 }
 
 /// Ends the metering of an evaluation when it is dropped.
@@ -230,6 +232,35 @@ impl Comparisons {
         }
         self.0 = 0;
         tick()
+    }
+}
+
+/// Makes a call that has constant texts of so many bytes: its [`Rows`] go by them.
+pub(super) fn with_constants<T>(bytes: usize, call: impl FnOnce() -> T) -> T {
+    let outer = CONSTANTS.replace(bytes);
+    let made = call();
+    CONSTANTS.set(outer);
+    made
+}
+
+/// The rows of the call that runs. Each may read all of its constant texts, however little it makes of them: a [`tick`] follows
+/// every 64 MiB of that.
+pub struct Rows {
+    kib: usize,
+    read: Comparisons,
+}
+
+impl Rows {
+    pub fn of_call() -> Rows {
+        Rows { kib: CONSTANTS.get() >> 10, read: Comparisons::default() }
+    }
+    /// Notes that another one begins.
+    ///
+    /// # Errors
+    /// As those of [`room`].
+    #[inline]
+    pub fn begin(&mut self) -> Result<()> {
+        self.read.add(self.kib)
     }
 }
 

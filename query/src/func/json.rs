@@ -390,7 +390,9 @@ pub(super) fn each<T>(
         }
         return Ok(out);
     }
+    let mut metered = crate::expr::meter::Rows::of_call();
     for row in 0..call.rows {
+        metered.begin()?;
         let parsed = if texts.is_const() { None } else { Json::parse(texts.get(row)) };
         let root = if texts.is_const() { constant.as_ref() } else { parsed.as_ref() };
         out.push(f(root.and_then(|root| walk(root, &keys, row, any_case)))?);

@@ -84,7 +84,9 @@ pub fn tick_in(text: &[u8], step: usize) -> Result<()> {
 pub fn append(rows: usize, bytes: usize, mut f: impl FnMut(usize, &mut Vec<u8>) -> Result<()>) -> Result<ArrayRef> {
     let mut out = TextColumn::with_capacity(rows, bytes);
     let (mut total, mut asked) = (0usize, 0usize);
+    let mut metered = meter::Rows::of_call();
     for row in 0..rows {
+        metered.begin()?;
         let text = out.text();
         let start = text.len();
         f(row, text)?;
@@ -121,7 +123,9 @@ pub fn build(rows: usize, mut f: impl FnMut(usize, &mut Vec<u8>) -> Result<()>) 
     let (mut total, mut asked) = (0usize, 0usize);
     // What a row asks for comes on top of the rows before it.
     let mut own = Some(meter::frame());
+    let mut metered = meter::Rows::of_call();
     for row in 0..rows {
+        metered.begin()?;
         buffer.clear();
         f(row, &mut buffer)?;
         if buffer.len() > ASK_BYTES {
@@ -174,7 +178,9 @@ pub fn ask(out: &[u8], asked: &mut usize) -> Result<()> {
 pub fn slices<'a>(rows: usize, mut f: impl FnMut(usize) -> &'a [u8]) -> Result<ArrayRef> {
     let mut out = TextColumn::with_capacity(rows, 0);
     let (mut total, mut asked) = (0usize, 0usize);
+    let mut metered = meter::Rows::of_call();
     for row in 0..rows {
+        metered.begin()?;
         let value = f(row);
         out.push(value)?;
         total += value.len() + ROW_BYTES;

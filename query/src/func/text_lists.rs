@@ -133,7 +133,9 @@ pub fn lists(call: &Call<'_>, i: usize, mut f: impl FnMut(&[u8], &mut Parts)) ->
     let texts = Texts::of(call, i)?;
     let mut parts = Parts::for_rows(call.rows);
     let mut lengths = Vec::with_capacity(call.rows);
+    let mut metered = meter::Rows::of_call();
     for row in 0..call.rows {
+        metered.begin()?;
         parts.long = texts.get(row).len() > LONG;
         f(texts.get(row), &mut parts);
         lengths.push(parts.end_row()?);
