@@ -57,11 +57,50 @@ def test_short_texts_of_a_long_constant_end_with_their_query(small, call):
 @pytest.mark.parametrize("call, wanted", [
     (f"length(trimLeft({long('a', 500)} || 'c', repeat('b', 1000000) || 'a'))", 1),
     (f"length(extractKeyValuePairs({long('a', 500)} || ':b', ':', repeat(',', 500000)))", 1),
+    (f"length(extract({long('a', 1000)} || 'd', 'a' || repeat('c{{0}}', 10000) || 'd'))", 2),
     ("multiSearchAny(materialize('a'), [repeat('a', 200000)])", 0),
     ("multiSearchAnyCaseInsensitive(materialize(repeat('A', 400)), ['b', repeat('a', 300), 'B'])", 1),
 ], ids=lambda value: str(value)[:20])
 def test_long_constants_are_not_gone_through_for_each_byte(small, call, wanted):
     assert small.query(f"SELECT {call}", max_execution_time=5) == f"{wanted}\n"
+
+
+# Thousands of ways through it stay open, and no automaton has room for all that they may be.
+WIDE = "'(?:[ab]*a[ab]{900}){9}[^ab]'"
+MIXED = "arrayStringConcat(arrayMap(x -> if(sipHash64(x) % 2, 'a', 'b'), range(materialize({}))))"
+
+
+@pytest.mark.parametrize("call", [
+    f"match(s, {WIDE})",
+    f"countMatches(s, {WIDE})",
+    f"extractAll(s, {WIDE})",
+    f"splitByRegexp({WIDE}, s)",
+    f"multiMatchAnyIndex(s, [{WIDE}])",
+    "extract(s, '((?:[ab]*){1000})' || repeat('(?:[ab]*){1000}', 4))",
+], ids=lambda call: call[:16])
+def test_one_search_ends_with_its_query(small, call):
+    refused(small, f"SELECT {call} FROM (SELECT repeat({MIXED.format(100_000)}, 40) AS s) FORMAT Null", 159, max_execution_time=1)
+    until(small.is_idle, limit=5, what="the end of the work")
+
+
+def test_many_searches_end_with_their_query(small):
+    rows = f"(SELECT substring(mixed, number + 1, 9000) AS s FROM numbers(1000), (SELECT {MIXED.format(10_000)} AS mixed) AS t)"
+    refused(small, f"SELECT match(s, {WIDE}) FROM {rows} FORMAT Null", 159, max_execution_time=1)
+    until(small.is_idle, limit=10, what="the end of the work")
+
+
+@pytest.mark.parametrize("call, wanted", [
+    ("match(s, p)", "1"),
+    ("match(s, p || '!')", "0"),
+    ("countMatches(s, p)", "2"),
+    ("extractAllGroups(s, p)", "[['ab','12'],['é','3']]"),
+    ("regexpPosition(s, p, 1, 2)", "2000008"),
+    (r"replaceAll(replaceRegexpAll(s, p, '\\2\\1'), ' ', '')", "12ab;3é"),
+    ("length(extract(s, '(?:x{1000})?( +ab)'))", "1000002"),
+], ids=lambda value: value[:16])
+def test_a_wide_pattern_finds_its_matches_in_a_long_text(small, call, wanted):
+    text = "repeat(materialize(' '), 1000000) || 'ab=12;' || repeat(' ', 1000000) || ' é=3'"
+    assert small.query(f"WITH {text} AS s, '([a-zé]{{1,300}})=([0-9]{{1,300}})' AS p SELECT {call}", fmt="TSVRaw") == f"{wanted}\n"
 
 
 def test_an_automaton_is_asked_for(small):

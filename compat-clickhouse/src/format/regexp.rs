@@ -4,9 +4,9 @@ use super::FormatOptions;
 use super::read::{LineOf, RowParser, Rows, Step};
 use super::rule::Rule;
 use super::text_read::{line, tsv_field};
+use olly_query::func::regexp::{Reading, Regex};
 use olly_types::text::Cursor;
 use olly_types::{Code, Error, Result};
-use regex::bytes::{Regex, RegexBuilder};
 
 /// Settings `format_regexp…`.
 #[derive(Clone, Debug)]
@@ -41,19 +41,17 @@ impl RegexpParser {
         }
         let bad = |e: String| Error::new(Code::CannotParseRegexp, format!("Cannot compile regexp {}: {e}", o.pattern));
         let pattern = olly_query::func::re2::to_regex(&o.pattern).map_err(bad)?;
-        let mut builder = RegexBuilder::new(&format!("^(?:{pattern})$"));
-        let regex = olly_query::func::re2::compiled(&mut builder).map_err(|e| bad(e.to_string()))?;
+        let regex = Regex::new(&format!("^(?:{pattern})$"), Reading::default()).map_err(bad)?;
         Ok(RegexpParser { regex, pattern: o.pattern.clone(), rule: o.rule.for_input()?, skip: o.skip_unmatched })
     }
 
     /// The texts of the next line that is one.
     pub(super) fn texts<'a>(&self, c: &mut Cursor<'a>) -> Result<Option<Vec<&'a [u8]>>> {
+        let mut found = self.regex.groups();
         while let Some(line) = line(c) {
             let line = line.strip_suffix(b"\r").unwrap_or(line);
-            match self.regex.captures(line) {
-                Some(found) => {
-                    return Ok(Some(found.iter().skip(1).map(|m| m.map_or(&[][..], |m| m.as_bytes())).collect()));
-                }
+            match self.regex.captures_at(&mut found, line, 0)? {
+                Some(_) => return Ok(Some(found.each(line).collect())),
                 None if self.skip => {}
                 None => return Err(self.unmatched(line)),
             }
@@ -75,16 +73,16 @@ impl RowParser for RegexpParser {
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, _last: bool) -> Result<Step> {
         let Some(line) = line(c) else { return Ok(Step::End) };
         let line = line.strip_suffix(b"\r").unwrap_or(line);
-        let found = self.regex.captures(line);
-        let Some(found) = found else {
+        let mut found = self.regex.groups();
+        if self.regex.captures_at(&mut found, line, 0)?.is_none() {
             return if self.skip { Ok(Step::Skipped) } else { Err(self.unmatched(line)) };
-        };
-        if found.len() != rows.columns.len() + 1 {
+        }
+        if self.regex.captures_len() != rows.columns.len() + 1 {
             let text = "The number of matched fields in line doesn't match the number of columns";
             return Err(Error::new(Code::IncorrectData, text));
         }
         for at in 0..rows.columns.len() {
-            let text = found.get(at + 1).map_or(&[][..], |m| m.as_bytes());
+            let text = found.of(at + 1, line);
             match self.rule {
                 Rule::Raw | Rule::Escaped => tsv_field(rows, at, text, self.rule == Rule::Raw)?,
                 rule => {

@@ -111,8 +111,8 @@ fn truncate_database(env: &Arc<QueryEnv>, d: &ast::DropStatement, database: &str
         propose(env, CatalogCommand::Together(tables.iter().map(drop).collect()))?;
         return Ok(());
     };
-    let is_wanted = show::like(wanted.as_ref())?;
-    let mut meant = tables.iter().filter(|t| is_wanted(&t.name)).map(|t| holder(env, t)).collect::<Result<Vec<_>>>()?;
+    let tables = show::like(wanted.as_ref(), tables, |t| &t.name)?;
+    let mut meant = tables.iter().map(|t| holder(env, t)).collect::<Result<Vec<_>>>()?;
     // Views have the rows of others.
     meant.retain(|own| own.view.is_none());
     // Rights and limits are asked before any is emptied. An engine without rows is an error, in ClickHouse too, but spares no other.

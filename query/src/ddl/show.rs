@@ -158,11 +158,16 @@ fn defined_table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Arc<Table
     detached.ok_or(Error { code: Code::CannotGetCreateTableQuery, ..missing })
 }
 
-/// Tells which names a statement's LIKE lets through; all where it has none.
-pub(super) fn like(filter: Option<&LikeFilter>) -> Result<impl Fn(&str) -> bool> {
-    let compiled =
-        filter.map(|f| like_regex(&f.pattern, f.case_insensitive).map(|pattern| (pattern, f.not))).transpose()?;
-    Ok(move |name: &str| compiled.as_ref().is_none_or(|(pattern, not)| pattern.is_match(name.as_bytes()) != *not))
+/// Those whose names a statement's LIKE lets through; all where it has none.
+pub(super) fn like<T>(filter: Option<&LikeFilter>, all: Vec<T>, name: fn(&T) -> &str) -> Result<Vec<T>> {
+    let Some(filter) = filter else { return Ok(all) };
+    let (pattern, mut wanted) = (like_regex(&filter.pattern, filter.case_insensitive)?, Vec::new());
+    for one in all {
+        if pattern.is_match(name(&one).as_bytes())? != filter.not {
+            wanted.push(one);
+        }
+    }
+    Ok(wanted)
 }
 
 /// The same as a condition on a column.
@@ -175,8 +180,7 @@ fn filtered(env: &Arc<QueryEnv>, names: Vec<String>, f: &ShowFilter, column: &st
     if f.filter.is_some() {
         return Err(Error::unsupported("SHOW … WHERE"));
     }
-    let is_wanted = like(f.like.as_ref())?;
-    let mut names: Vec<String> = names.into_iter().filter(|name| is_wanted(name)).collect();
+    let mut names = like(f.like.as_ref(), names, String::as_str)?;
     names.sort();
     if let Some(limit) = &f.limit {
         let limit = with_binder(env, |b| b.standalone(limit, &[]))?;

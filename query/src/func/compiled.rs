@@ -1,9 +1,9 @@
 //! Regular expressions, compiled once for a query: its constant patterns come again with each batch of rows.
 
 use super::EvalContext;
+use super::regexp::Regex;
 use olly_types::{Code, Error, Result};
 use parking_lot::Mutex;
-use regex::bytes::Regex;
 use std::collections::HashMap;
 use std::sync::Arc;
 

@@ -1,9 +1,9 @@
 //! The replacement of PromQL's `label_replace`, which reads `$1`, `${1}` and `$name` as Go's `Regexp.Expand` does.
 
-use regex::bytes::Captures;
+use super::regexp::Groups;
 
-/// Appends the replacement with the groups that it names. One that there is not is empty; a `$` that names none stands for itself.
-pub(super) fn expand(found: &Captures<'_>, replacement: &[u8], out: &mut Vec<u8>) {
+/// Appends the replacement with the groups of `text` that it names. One that there is not is empty; a `$` that names none stands for itself.
+pub(super) fn expand(found: &Groups, text: &[u8], replacement: &[u8], out: &mut Vec<u8>) {
     let mut rest = replacement;
     while let Some((first, after)) = rest.split_first() {
         rest = after;
@@ -12,8 +12,8 @@ pub(super) fn expand(found: &Captures<'_>, replacement: &[u8], out: &mut Vec<u8>
         } else if let Some((name, after)) = reference(rest) {
             // With a zero before it a number is a name.
             let number = name.parse::<usize>().ok().filter(|_| name == "0" || !name.starts_with('0'));
-            if let Some(group) = number.map_or_else(|| found.name(name), |number| found.get(number)) {
-                out.extend_from_slice(group.as_bytes());
+            if let Some(group) = number.or_else(|| found.named(name)) {
+                out.extend_from_slice(found.of(group, text));
             }
             rest = after;
         } else {

@@ -441,7 +441,7 @@ fn likes(call: &Call<'_>, keys: bool) -> Result<(MapArray, Vec<bool>)> {
         && names.len() < coded.len()
     {
         let regex = super::search::like_regex(patterns.get(0), false)?;
-        let known: Vec<bool> = (0..names.len()).map(|i| regex.is_match(names.value(i))).collect();
+        let known = (0..names.len()).map(|i| regex.is_match(names.value(i))).collect::<Result<Vec<bool>>>()?;
         let hits = coded.keys().values().iter().map(|key| known.get(*key as usize) == Some(&true)).collect();
         return Ok((map, hits));
     }
@@ -456,7 +456,9 @@ fn likes(call: &Call<'_>, keys: bool) -> Result<(MapArray, Vec<bool>)> {
             _ => (patterns.get(row), super::search::like_regex(patterns.get(row), false)?),
         };
         let at = hits.len();
-        hits.extend((at..at + n).map(|i| regex.is_match(texts.value(i))));
+        for i in at..at + n {
+            hits.push(regex.is_match(texts.value(i))?);
+        }
         last = Some((pattern, regex));
     }
     Ok((map, hits))

@@ -143,6 +143,8 @@ pub mod re2;
 mod readable;
 pub(crate) mod real;
 pub(crate) mod refusals;
+pub mod regexp;
+mod regexp_steps;
 pub mod registry;
 mod reinterpret;
 mod remainders;

@@ -2,13 +2,13 @@
 
 use super::compiled::once;
 use super::num::{Vals, array, flags, illegal, illegal_pair, vals};
+use super::regexp::Regex;
 use super::search::{regex_of, regex_with_spaces_of_perl};
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::metered::array_of;
 use arrow::array::{Array, ArrayRef, AsArray};
 use olly_types::{Code, Error, Result, Type, Value};
-use regex::bytes::Regex;
 
 const BASE: Function = Function { family: Family::StringSearch, arity: (2, 2), ..FUNCTION };
 
@@ -96,6 +96,7 @@ fn extract_group(call: &Call<'_>) -> Result<ArrayRef> {
     let regex = super::search::constant_pattern(call, 1)?;
     let usual = i64::from(regex.captures_len() > 1);
     let groups = if call.args.len() > 2 { vals::<i64>(call, 2)? } else { Vals::One(usual) };
+    let mut found = regex.groups();
     build(call.rows, |row, out| {
         let group = usize::try_from(groups.get(row)).ok().filter(|g| *g < regex.captures_len());
         let Some(group) = group else {
@@ -103,9 +104,8 @@ fn extract_group(call: &Call<'_>) -> Result<ArrayRef> {
             let text = format!("Index value {i} in function regexpExtract is out-of-range, should be in [0, {n})");
             return Err(Error::new(Code::PositionalArgumentOutOfRange, text));
         };
-        if let Some(found) = regex.captures(texts.get(row)).and_then(|c| c.get(group)) {
-            out.extend_from_slice(found.as_bytes());
-        }
+        regex.captures_at(&mut found, texts.get(row), 0)?;
+        out.extend_from_slice(found.of(group, texts.get(row)));
         Ok(())
     })
 }
@@ -158,6 +158,7 @@ fn position(call: &Call<'_>) -> Result<ArrayRef> {
     let empty = bytes(&pattern).is_empty() && bytes(&flags).is_empty();
     let number = |i: usize, usual: i64| if i < call.args.len() { vals::<i64>(call, i) } else { Ok(Vals::One(usual)) };
     let (starts, occurrences, after, groups) = (number(2, 1)?, number(3, 1)?, number(4, 0)?, number(6, 0)?);
+    let mut found = regex.groups();
     let place = |row: usize| -> Result<u64> {
         let s = texts.get(row);
         let (start, occurrence, after, group) =
@@ -182,18 +183,18 @@ fn position(call: &Call<'_>) -> Result<ArrayRef> {
             if at > s.len() {
                 break;
             }
-            let Some(found) = regex.captures_at(s, at) else { break };
-            if !empty && found.get(0).is_some_and(|m| m.is_empty()) {
+            let Some(whole) = regex.captures_at(&mut found, s, at)? else { break };
+            if !empty && whole.is_empty() {
                 break;
             }
             if step + 1 == occurrence {
                 return Ok(found
                     .get(group)
                     .filter(|m| empty || !m.is_empty())
-                    .map_or(0, |m| if after == 1 { m.end() } else { m.start() } as u64 + 1));
+                    .map_or(0, |m| if after == 1 { m.end } else { m.start } as u64 + 1));
             }
             // After an empty match the search goes on a byte later.
-            at = found.get(0).map_or(s.len() + 1, |m| m.end().max(m.start() + 1));
+            at = whole.end.max(whole.start + 1);
         }
         Ok(0)
     };
@@ -213,15 +214,15 @@ fn count(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
     let compile: fn(&[u8]) -> Result<Regex> = if any_case { |p| regex_of(p, true) } else { |p| regex_of(p, false) };
     let regex = once(call.context, compile, &pattern)?;
     let count = |s: &[u8]| -> Result<u64> {
-        let mut found = 0;
-        for (step, m) in regex.find_iter(s).enumerate() {
+        let (mut found, mut at, mut step) = (0, 0, 0);
+        while at < s.len()
+            && let Some(m) = regex.find_at(s, at)?
+            && !(m.is_empty() && call.context.modes.matches_end_at_empty)
+        {
             super::text::tick_in(s, step)?;
+            step += 1;
             found += u64::from(!m.is_empty());
-            // The iterator passes over an empty match right behind another match.
-            let is_last = || m.is_empty() || regex.find_at(s, m.end()).is_some_and(|next| next.is_empty());
-            if call.context.modes.matches_end_at_empty && is_last() {
-                break;
-            }
+            at = m.end + usize::from(m.is_empty());
         }
         Ok(found)
     };
@@ -297,7 +298,15 @@ fn any(call: &Call<'_>) -> Result<ArrayRef> {
     let texts = Texts::of(call, 0)?;
     let (all, list_at) = (compiled(call)?, call.row_of(1));
     let of = |row: usize| all.get(list_at(row)).map_or(&[][..], Vec::as_slice);
-    Ok(flags((0..call.rows).map(|r| of(r).iter().any(|p| p.is_match(texts.get(r)))).collect()))
+    let has = |row: usize| -> Result<bool> {
+        for pattern in of(row) {
+            if pattern.is_match(texts.get(row))? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    };
+    (0..call.rows).map(has).collect::<Result<Vec<bool>>>().map(flags)
 }
 
 /// For each row the patterns that match, counted from 1, by the end of the match that ends first.
@@ -305,12 +314,13 @@ fn matched(call: &Call<'_>) -> Result<Vec<Vec<u64>>> {
     let texts = Texts::of(call, 0)?;
     let (all, list_at) = (compiled(call)?, call.row_of(1));
     let of = |row: usize| all.get(list_at(row)).map_or(&[][..], Vec::as_slice);
-    Ok((0..call.rows)
-        .map(|r| {
-            let mut ends: Vec<(usize, u64)> =
-                (1u64..).zip(of(r)).filter_map(|(n, p)| p.shortest_match(texts.get(r)).map(|end| (end, n))).collect();
-            ends.sort_unstable();
-            ends.into_iter().map(|(_, n)| n).collect()
-        })
-        .collect())
+    let in_order = |row: usize| -> Result<Vec<u64>> {
+        let mut ends: Vec<(usize, u64)> = Vec::new();
+        for (n, pattern) in (1u64..).zip(of(row)) {
+            ends.extend(pattern.shortest_match(texts.get(row))?.map(|end| (end, n)));
+        }
+        ends.sort_unstable();
+        Ok(ends.into_iter().map(|(_, n)| n).collect())
+    };
+    (0..call.rows).map(in_order).collect()
 }

@@ -25,7 +25,7 @@ pub fn to_regex(pattern: &str) -> Result<String, String> {
     rewritten(pattern, "(", Spaces::Re2)
 }
 
-/// The same for who only asks whether it matches: groups without a name keep nothing, and so do not count in [`compiled`].
+/// The same for who only asks whether it matches: groups without a name keep nothing, and so do not count where it is compiled.
 pub fn without_groups(pattern: &str) -> Result<String, String> {
     rewritten(pattern, "(?:", Spaces::Re2)
 }
@@ -116,21 +116,6 @@ pub fn bytes_to_read(pattern: &str, any_case: bool) -> Result<usize, String> {
         before = c;
     }
     if bytes > READ || any_case && folded > FOLDED { Err(TOO_LARGE.into()) } else { Ok(bytes) }
-}
-
-/// Most bytes of a compiled pattern.
-const COMPILED: usize = 16 << 20;
-/// Most bytes of a search for groups. It has the places of all groups in each state: about the compiled size for each group.
-const SEARCH: usize = 64 << 20;
-
-/// Compiles what [`to_regex`] gave.
-///
-/// # Errors
-/// For what is no pattern, and for one that is too large, by itself or for the number of its groups.
-pub fn compiled(builder: &mut regex::bytes::RegexBuilder) -> Result<regex::bytes::Regex, regex::Error> {
-    let regex = builder.size_limit(COMPILED).build()?;
-    let most = SEARCH / regex.captures_len().max(1);
-    if most < COMPILED { builder.size_limit(most).build() } else { Ok(regex) }
 }
 
 fn lazy(chars: &mut Peekable<Chars<'_>>, out: &mut String) {

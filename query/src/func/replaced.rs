@@ -2,12 +2,12 @@
 
 use super::Call;
 use super::compiled::Patterns;
+use super::regexp::Regex;
 use super::search::regex_of;
 use super::text::{Texts, append, ask};
 use super::walk::{Unsure, Walk};
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result};
-use regex::bytes::Regex;
 
 pub(super) fn replace(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
     let (texts, from, to) = (Texts::of(call, 0)?, Texts::of(call, 1)?, Texts::of(call, 2)?);
@@ -62,7 +62,7 @@ fn replace_walked(call: &Call<'_>, walk: &Walk, regex: &Regex, all: bool) -> Res
             let found = if walked { walk.find(s, start) } else { Err(Unsure) };
             let found = match found {
                 Ok(found) => found.map(|found| found.whole),
-                Err(Unsure) => regex.find_at(s, start).map(|found| found.range()),
+                Err(Unsure) => regex.find_at(s, start)?,
             };
             let Some(found) = found else { break };
             out.extend_from_slice(&s[start..found.start]);
@@ -107,24 +107,26 @@ pub(super) fn replace_regexp(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
         // An empty match right after another one counts, and the search goes on a byte later.
         let (mut start, mut at, mut asked, mut step) = (0, 0, out.len(), 0);
         // Groups take longer to find than a match.
-        let grouped = replacement.contains(&b'\\');
+        let mut groups = replacement.contains(&b'\\').then(|| regex.groups());
         while at <= s.len() {
             super::text::tick_in(s, step)?;
             step += 1;
-            let groups = if grouped { regex.captures_at(s, at) } else { None };
-            let found = if grouped { groups.as_ref().and_then(|g| g.get(0)) } else { regex.find_at(s, at) };
+            let found = match &mut groups {
+                Some(groups) => regex.captures_at(groups, s, at)?,
+                None => regex.find_at(s, at)?,
+            };
             let Some(whole) = found else { break };
             ask(out, &mut asked)?;
-            out.extend_from_slice(&s[start..whole.start()]);
-            start = whole.end();
+            out.extend_from_slice(&s[start..whole.start]);
+            start = whole.end;
             at = if !all {
                 usize::MAX
             } else if whole.is_empty() {
-                whole.end() + 1
+                whole.end + 1
             } else {
-                whole.end()
+                whole.end
             };
-            let Some(groups) = groups else {
+            let Some(groups) = &groups else {
                 out.extend_from_slice(replacement);
                 continue;
             };
@@ -141,7 +143,7 @@ pub(super) fn replace_regexp(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
                             );
                             return Err(Error::new(Code::BadArguments, text));
                         }
-                        out.extend_from_slice(groups.get(group).map_or(b"", |m| m.as_bytes()));
+                        out.extend_from_slice(groups.of(group, s));
                         ask(out, &mut asked)?;
                     }
                     // Another character stands for itself.

@@ -3,6 +3,7 @@
 use super::compiled::{Patterns, once};
 use super::needles::Letters;
 use super::num::*;
+use super::regexp::{Groups, Reading, Regex, unless_stopped};
 use super::replaced::{replace, replace_regexp};
 use super::text::{LONG, Texts, append, put_mapped, want_named, want_string};
 use super::text_lists::lists;
@@ -11,7 +12,6 @@ use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::meter;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
-use regex::bytes::{CaptureLocations, Regex, RegexBuilder};
 use std::borrow::Cow;
 
 const BASE: Function = Function { family: Family::StringSearch, arity: (2, 2), infer: flag_type, ..FUNCTION };
@@ -286,10 +286,9 @@ fn built(pattern: &str, read: Result<String, String>, bytes: bool, any_case: boo
         let byte = |c: char| if c.is_ascii() { c.to_string() } else { format!("\\x{:02X}", u32::from(c)) };
         read = read.chars().map(byte).collect();
     }
-    let mut builder = RegexBuilder::new(&read);
-    builder.dot_matches_new_line(true).case_insensitive(any_case).unicode(!bytes);
     // Before its reason the library quotes the pattern, which is not as it was written.
-    super::re2::compiled(&mut builder).map_err(|e| bad(&e.to_string().rsplit("\nerror: ").next().unwrap_or_default()))
+    Regex::new(&read, Reading { any_case, bytes, dot_is_all: true })
+        .map_err(|e| bad(&e.rsplit("\nerror: ").next().unwrap_or_default()))
 }
 
 fn compile(pattern: &[u8]) -> Result<Regex> {
@@ -400,20 +399,24 @@ fn like(call: &Call<'_>, any_case: bool, not: bool) -> Result<ArrayRef> {
             // Only texts of ASCII alone have no letters that are these in another case.
             let needle = needle.to_ascii_lowercase();
             let (finder, mut lower) = (memchr::memmem::Finder::new(&needle), Vec::new());
-            let mut has = |s: &[u8]| {
-                if !s.is_ascii() {
-                    return regex.is_match(s);
-                }
-                lower.clear();
-                put_mapped(s, &mut lower, u8::to_ascii_lowercase);
-                finder.find(&lower).is_some()
-            };
-            return Ok(flags((0..call.rows).map(|r| has(texts.get(r)) != not).collect()));
+            for s in (0..call.rows).map(|row| texts.get(row)) {
+                let has = if s.is_ascii() {
+                    lower.clear();
+                    put_mapped(s, &mut lower, u8::to_ascii_lowercase);
+                    finder.find(&lower).is_some()
+                } else {
+                    regex.is_match(s)?
+                };
+                out.push(has != not);
+            }
+            return Ok(flags(out));
         }
-        out.extend((0..call.rows).map(|r| regex.is_match(texts.get(r)) != not));
+        for row in 0..call.rows {
+            out.push(regex.is_match(texts.get(row))? != not);
+        }
     } else {
         for row in 0..call.rows {
-            out.push(compiled.get(patterns.get(row))?.is_match(texts.get(row)) != not);
+            out.push(compiled.get(patterns.get(row))?.is_match(texts.get(row))? != not);
         }
     }
     Ok(flags(out))
@@ -428,7 +431,7 @@ fn matches(call: &Call<'_>, any_case: bool, not: bool) -> Result<ArrayRef> {
     );
     let mut out = Vec::with_capacity(call.rows);
     for row in 0..call.rows {
-        out.push(compiled.get(patterns.get(row))?.is_match(texts.get(row)) != not);
+        out.push(compiled.get(patterns.get(row))?.is_match(texts.get(row))? != not);
     }
     Ok(flags(out))
 }
@@ -492,7 +495,7 @@ fn extract(call: &Call<'_>) -> Result<ArrayRef> {
     let mut compiled = Patterns::new(call.context, patterns.is_const(), compile);
     let walk = if patterns.is_const() { Walk::of(patterns.get(0)) } else { None };
     // Places of groups, for as long as the pattern has as many of them.
-    let mut places: Option<CaptureLocations> = None;
+    let mut places: Option<Groups> = None;
     append(call.rows, 0, |row, out| {
         let s = texts.get(row);
         if let Some(Ok(found)) = walk.as_ref().filter(|walk| walk.takes(s)).map(|walk| walk.find(s, 0)) {
@@ -501,18 +504,15 @@ fn extract(call: &Call<'_>) -> Result<ArrayRef> {
         }
         let regex = compiled.get(patterns.get(row))?;
         if regex.captures_len() == 1 {
-            out.extend_from_slice(regex.find(s).map_or(b"", |m| m.as_bytes()));
+            out.extend_from_slice(regex.find_at(s, 0)?.and_then(|found| s.get(found)).unwrap_or_default());
             return Ok(());
         }
         let mut own = match places.take() {
             Some(places) if patterns.is_const() => places,
-            _ => regex.capture_locations(),
+            _ => regex.groups(),
         };
-        if regex.captures_read(&mut own, s).is_some()
-            && let Some((start, end)) = own.get(1)
-        {
-            out.extend_from_slice(&s[start..end]);
-        }
+        regex.captures_at(&mut own, s, 0)?;
+        out.extend_from_slice(own.of(1, s));
         places = Some(own);
         Ok(())
     })
@@ -545,10 +545,10 @@ fn extract_all(call: &Call<'_>) -> Result<ArrayRef> {
             }
         }
         // ClickHouse looks no further than to a match of nothing.
-        let (mut places, mut at) = (regex.capture_locations(), 0);
+        let (mut places, mut at) = (regex.groups(), 0);
         out.extend(std::iter::from_fn(|| {
-            at = regex.captures_read_at(&mut places, s, at).filter(|found| !found.is_empty())?.end();
-            Some(places.get(group).and_then(|(from, to)| s.get(from..to)).unwrap_or_default())
+            at = unless_stopped(regex.captures_at(&mut places, s, at)).filter(|found| !found.is_empty())?.end;
+            Some(places.of(group, s))
         }));
     })
 }

@@ -3,6 +3,7 @@
 use super::array::lists_of;
 use super::character_steps::{count, end_of, part};
 use super::num::*;
+use super::regexp::{Regex, unless_stopped};
 use super::search::constant_pattern;
 use super::string::{pair, pairs};
 use super::string_slice::at_most;
@@ -233,9 +234,10 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| group_type(a, "extractGroups").map(|()| Type::array(Type::String)),
         eval: |c| {
             let regex = grouped(c, "extractGroups")?;
+            let mut found = regex.groups();
             lists(c, 0, |s, out| {
-                if let Some(m) = regex.captures(s) {
-                    out.extend(m.iter().skip(1).map(|g| g.map_or(&b""[..], |g| g.as_bytes())));
+                if unless_stopped(regex.captures_at(&mut found, s, 0)).is_some() {
+                    out.extend(found.each(s));
                 }
             })
         },
@@ -412,7 +414,7 @@ fn group_type(args: &[Arg], name: &str) -> Result<()> {
     }
 }
 
-fn grouped(call: &Call<'_>, name: &str) -> Result<regex::bytes::Regex> {
+fn grouped(call: &Call<'_>, name: &str) -> Result<Regex> {
     let regex = constant_pattern(call, 1)?;
     if regex.captures_len() < 2 {
         return Err(Error::new(Code::BadArguments, format!("There are no groups in regexp of function {name}")));
@@ -423,7 +425,7 @@ fn grouped(call: &Call<'_>, name: &str) -> Result<regex::bytes::Regex> {
 fn all_groups(call: &Call<'_>, name: &str, by_match: bool) -> Result<ArrayRef> {
     let regex = grouped(call, name)?;
     let texts = Texts::of(call, 0)?;
-    let groups = regex.captures_len() - 1;
+    let (groups, mut found) = (regex.captures_len() - 1, regex.groups());
     let mut items = arrow::array::BinaryViewBuilder::new();
     let (mut inner, mut outer, mut items_made) = (Vec::new(), Vec::with_capacity(call.rows), 0);
     for row in 0..call.rows {
@@ -431,15 +433,14 @@ fn all_groups(call: &Call<'_>, name: &str, by_match: bool) -> Result<ArrayRef> {
         let (text, mut at) = (texts.get(row), 0);
         // An empty match counts right behind another one too, but none begins to be sought at the end.
         while at < text.len()
-            && let Some(m) = regex.captures_at(text, at)
+            && let Some(whole) = regex.captures_at(&mut found, text, at)?
         {
-            let whole = m.get_match();
-            at = whole.end() + usize::from(whole.is_empty());
+            at = whole.end + usize::from(whole.is_empty());
             super::text::tick_in(text, matches.len())?;
             if matches.len().is_multiple_of(4096) {
                 crate::expr::meter::room((items_made + matches.len()) * (32 + 48 * groups))?;
             }
-            matches.push(m.iter().skip(1).map(|g| g.map_or(&b""[..], |g| g.as_bytes())).collect());
+            matches.push(found.each(text).collect());
         }
         if let Some(most) = call.context.modes.most_matches.filter(|most| !by_match && matches.len() as u64 > *most) {
             let text = format!("Too many matches per row (> {most}) in the result of function {name}");

@@ -1,6 +1,7 @@
 //! Texts cut at separators: splitByChar, splitByString, splitByRegexp.
 
 use super::num::illegal;
+use super::regexp::unless_stopped;
 use super::search::constant_pattern;
 use super::split::by_values;
 use super::text::Texts;
@@ -131,7 +132,7 @@ fn by_pattern(call: &Call<'_>) -> Result<ArrayRef> {
         // Anchors see the whole text.
         let next = |rest: &[u8]| {
             let at = s.len() - rest.len();
-            regex.find_at(s, at).filter(|m| !m.is_empty()).map(|m| m.start() - at..m.end() - at)
+            unless_stopped(regex.find_at(s, at)).filter(|m| !m.is_empty()).map(|m| m.start - at..m.end - at)
         };
         out.extend(limit.first(s, between(s, next)));
     })

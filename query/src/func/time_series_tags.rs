@@ -4,6 +4,7 @@
 use super::coerce::unpadded;
 use super::label_replace::expand;
 use super::num::{array, illegal, vals};
+use super::regexp::Regex;
 use super::search::regex_of;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls, PlainResult};
 use crate::expr::meter;
@@ -198,11 +199,15 @@ pub const FUNCTIONS: &[Function] = &[
             let (name, source) = (names.text(1)?, names.text(3)?);
             names.given(&name)?;
             let value = tags.get(&source).cloned().unwrap_or_else(|| [].into());
-            let Some(found) = names.regex(4)?.captures(&value) else { return Ok(()) };
+            let regex = names.regex(4)?;
+            let mut found = regex.groups();
+            if regex.captures_at(&mut found, &value, 0)?.is_none() {
+                return Ok(());
+            }
             let (replacement, mut replaced) = (names.text(2)?, Vec::new());
             let parts = replacement.iter().filter(|b| **b == b'$').count();
             meter::room(parts.saturating_mul(value.len()).saturating_add(replacement.len()))?;
-            expand(&found, &replacement, &mut replaced);
+            expand(&found, &value, &replacement, &mut replaced);
             put(tags, name, replaced.into());
             Ok(())
         }
@@ -435,7 +440,7 @@ struct Names<'c> {
     call: &'c Call<'c>,
     function: &'static str,
     constants: Vec<Option<Value>>,
-    regex: std::cell::OnceCell<regex::bytes::Regex>,
+    regex: std::cell::OnceCell<Regex>,
 }
 
 impl<'c> Names<'c> {
@@ -460,7 +465,7 @@ impl<'c> Names<'c> {
         if name.is_empty() { Err(nameless(self.function)) } else { Ok(()) }
     }
     /// Of a whole value. Unlike in other functions, `.` is no line break.
-    fn regex(&self, i: usize) -> Result<&regex::bytes::Regex> {
+    fn regex(&self, i: usize) -> Result<&Regex> {
         if let Some(regex) = self.regex.get() {
             return Ok(regex);
         }

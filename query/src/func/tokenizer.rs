@@ -2,6 +2,7 @@
 
 use super::character_steps::Windows;
 use super::num::illegal;
+use super::regexp::Regex;
 use super::search::{regex_of, tokens};
 use super::sparse_grams::Sizes;
 use super::text::want_string;
@@ -9,7 +10,6 @@ use super::text_lists::lists;
 use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::meter;
 use olly_types::{Code, Error, Result, Type, Value};
-use regex::bytes::Regex;
 
 pub const FUNCTIONS: &[Function] = &[Function {
     name: "tokens",
@@ -194,7 +194,7 @@ impl Tokenizer {
                 let regex = regex_of(pattern, false)?;
                 match number(1) {
                     None | Some(0) => Tokenizer::BetweenMatches(regex),
-                    Some(_) if regex.is_match(b"") => return Err(empty_match()),
+                    Some(_) if regex.is_match(b"")? => return Err(empty_match()),
                     Some(_) => Tokenizer::Matches(regex),
                 }
             }
@@ -219,8 +219,8 @@ impl Tokenizer {
                 let mut at = 0;
                 while at < s.len() {
                     searched()?;
-                    let separator = regex.find_at(s, at).filter(|m| !m.is_empty());
-                    let (end, next) = separator.map_or((s.len(), s.len()), |m| (m.start(), m.end()));
+                    let separator = regex.find_at(s, at)?.filter(|m| !m.is_empty());
+                    let (end, next) = separator.map_or((s.len(), s.len()), |m| (m.start, m.end));
                     if end > at && f(s.get(at..end).unwrap_or_default()) {
                         return Ok(true);
                     }
@@ -229,17 +229,17 @@ impl Tokenizer {
                 false
             }
             Tokenizer::Matches(regex) => {
-                let (mut groups, mut at) = (regex.capture_locations(), 0);
-                while let Some(whole) = regex.captures_read_at(&mut groups, s, at) {
+                let (mut groups, mut at) = (regex.groups(), 0);
+                while let Some(whole) = regex.captures_at(&mut groups, s, at)? {
                     searched()?;
                     if whole.is_empty() {
                         return Err(empty_match());
                     }
-                    let (start, end) = groups.get(usize::from(regex.captures_len() > 1)).unwrap_or_default();
-                    if end > start && f(s.get(start..end).unwrap_or_default()) {
+                    let token = groups.of(usize::from(regex.captures_len() > 1), s);
+                    if !token.is_empty() && f(token) {
                         return Ok(true);
                     }
-                    at = whole.end();
+                    at = whole.end;
                 }
                 false
             }

@@ -47,10 +47,13 @@ pub(super) struct Unsure;
 /// looks at a byte more than a few times. So all searches of a text together take a time that grows as its length does.
 const PATIENCE: usize = 4;
 
+/// Most bytes of a pattern. An attempt may go through all of it without getting on in the text, and nothing stops a walk.
+const LONGEST: usize = 1 << 10;
+
 impl Walk {
     /// None for a pattern that takes more than that.
     pub fn of(pattern: &[u8]) -> Option<Walk> {
-        let read = re2::to_regex(std::str::from_utf8(pattern).ok()?).ok()?;
+        let read = re2::to_regex(std::str::from_utf8(pattern).ok()?).ok().filter(|read| read.len() <= LONGEST)?;
         let mut walk = Walk { steps: Vec::new(), group: 0..0, ascii: false, first: None };
         let mut parts = Parts { chars: read.chars().peekable(), groups: 0, apart: 0 };
         walk.read(&mut parts, 0)?;
