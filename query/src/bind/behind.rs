@@ -1,9 +1,11 @@
 //! What stands behind a table's name: rows of the store, rows in memory, a view's query, or another table.
 
+use super::table::counted_as;
 use super::virtuals::is_virtual;
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast, shards};
 use crate::engine::Used;
 use crate::exec::TableRows;
+use crate::exec::limits::{Counted, Limit};
 use crate::exec::most_partitions::MostPartitions;
 use crate::expr::{Expr, repeat};
 use crate::func::EvalContext;
@@ -109,7 +111,8 @@ impl<'a> Binder<'a> {
                 let rows = self.dictionary_rows(schema, &crate::ddl::dictionary::definition(schema)?)?;
                 let columns = schema.columns.iter().zip(1..).filter_map(|(c, i)| Some((c.id, rows.column(i)?)));
                 let rows = TableRows { schema: Arc::clone(schema), columns: columns.collect(), rows: rows.len() };
-                self.memory_source(&rows, alias, name)
+                let limits = Limit::all(&self.settings())?;
+                Ok(counted_as(self.memory_source(&rows, alias, name)?, Counted::Rows(limits)))
             }
             (Engine::Null | Engine::Dictionary, _) => {
                 let empty = |c: &ColumnDef| (c.id, arrow::array::new_empty_array(&c.ty.carrier()));
@@ -245,7 +248,7 @@ impl<'a> Binder<'a> {
                 None => repeat(&array_of(&[Value::default_of(&c.ty)], &c.ty)?, rows.rows)?,
             });
         }
-        let plan = Plan::Values { columns: cols, arrays, rows: rows.rows };
+        let plan = Plan::Values { columns: cols, arrays, rows: rows.rows, counted: Counted::Nothing };
         Ok((plan, Source::new(alias, name, columns)))
     }
 

@@ -1,10 +1,12 @@
 //! `file('name')`: rows of files of the server.
 
+use super::table::counted_as;
 use super::{Binder, Source};
 use crate::engine::files::{Files, PackedFile, is_in_archive, is_pattern, matching, told_by};
 use crate::engine::{Block, SystemContext, Used};
 use crate::exec::batches::DataRows;
 use crate::exec::file_rows::{FileRows, Found, partition_keys, virtual_columns};
+use crate::exec::limits::Counted;
 use crate::expr::Expr;
 use crate::plan::Plan;
 use crate::sql::ast;
@@ -165,10 +167,10 @@ impl Binder<'_> {
 
     pub(super) fn data_source(&self, rows: &DataRows, alias: Option<String>) -> (Plan, Source) {
         match rows {
-            DataRows::Whole(block) => self.rows_source(block, alias, None),
+            DataRows::Whole(block) => counted_as(self.rows_source(block, alias, None), Counted::Columns),
             DataRows::Streamed(header, rows) => {
                 let (empty, source) = self.rows_source(&Block::empty(header), alias, None);
-                (Plan::Batches { columns: empty.columns(), rows: Arc::clone(rows) }, source)
+                (Plan::Batches { columns: empty.columns(), rows: Arc::clone(rows), counted: Counted::Columns }, source)
             }
         }
     }

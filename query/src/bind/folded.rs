@@ -9,6 +9,7 @@ use super::changed::{Partition, Placed, outputs};
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast};
 use crate::agg::combinator::resolve;
 use crate::exec::fold::Stay;
+use crate::exec::limits::Counted;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{AggCall, Bound, Col, ColId, Fold, Plan, Scan};
 use crate::sql::expression_of;
@@ -181,7 +182,7 @@ impl Binder<'_> {
         }
         let columns: Vec<Col> = offered.iter().map(|(_, c)| c.clone()).collect();
         let outputs = outputs(columns.iter());
-        let plan = Plan::Values { columns, arrays, rows };
+        let plan = Plan::Values { columns, arrays, rows, counted: Counted::Nothing };
         Ok(Bound { plan: self.folded(schema, plan, &offered, Reader::Parts, None)?, columns: outputs, totals: None })
     }
 

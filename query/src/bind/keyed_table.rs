@@ -2,6 +2,7 @@
 
 use super::{Binder, Scope, Source, call_named, cast, coerce};
 use crate::engine::Settings;
+use crate::exec::limits::Counted;
 use crate::expr::{Expr, KeyedRows};
 use crate::plan::cut::{Count, Cut};
 use crate::plan::{Bound, Col, Output, Plan};
@@ -80,6 +81,15 @@ pub(super) fn fits(schema: &TableSchema, kind: JoinKind, strictness: JoinStrictn
     Err(incompatible(format!("Table '{}' has incompatible type of JOIN.", schema.table_ref())))
 }
 
+/// Spares the right table of a join the limits of rows, if it is a dictionary: ClickHouse asks that for the keys of the left one.
+fn look_up(table: &mut Plan) {
+    match table {
+        Plan::Values { counted, .. } if matches!(counted, Counted::Rows(_)) => *counted = Counted::LookedUp,
+        Plan::Project { input, .. } | Plan::Extend { input, .. } | Plan::Filter { input, .. } => look_up(input),
+        _ => {}
+    }
+}
+
 /// What is found by a key.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Lookup {
@@ -130,7 +140,12 @@ impl Binder<'_> {
         let is_join = |t: &ast::TableName| self.engine_of(t.database.as_ref(), &t.name, s) == Some(Engine::Join);
         match &t.kind {
             ast::TableExprKind::Table(name) if is_join(name) => self.for_lookup(|| self.table_in(t, s)),
-            _ => self.table_in(t, s),
+            ast::TableExprKind::Subquery(_) => self.table_in(t, s),
+            _ => {
+                let (mut plan, source) = self.table_in(t, s)?;
+                look_up(&mut plan);
+                Ok((plan, source))
+            }
         }
     }
 

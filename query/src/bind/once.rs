@@ -5,6 +5,7 @@
 
 use super::dependent::reads;
 use super::{Binder, marks};
+use crate::exec::limits::Counted;
 use crate::plan::{AggCall, Bound, Col, ColId, Join, Made, Output, Plan};
 use olly_types::Result;
 use olly_types::batch::value_bytes;
@@ -78,7 +79,7 @@ impl Binder<'_> {
         }
         let columns = plan.columns();
         if let Some(rows) = self.made_now(plan, &columns)? {
-            *plan = Plan::Batches { columns, rows: Arc::new(rows) };
+            *plan = Plan::Batches { columns, rows: Arc::new(rows), counted: Counted::Nothing };
         }
         Ok(())
     }

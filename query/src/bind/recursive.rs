@@ -5,6 +5,7 @@
 //! steps than max_recursive_cte_evaluation_depth, or a later one fails, the query ends with an error once it has read the rows that there are.
 
 use super::{Binder, Cte, Outer, Source, SourceColumn, Target};
+use crate::exec::limits::Counted;
 use crate::plan::{Bound, Col, Made, Output, Plan};
 use crate::sql::ast;
 use crate::sql::walk::{first_select, for_each_child};
@@ -171,7 +172,7 @@ impl Binder<'_> {
             let (name, ty, target) = (name.as_str().into(), ty.clone(), Target::Column(id));
             columns.push(SourceColumn { name, ty, target, asterisk: true });
         }
-        let plan = Plan::Batches { columns: cols, rows: Arc::clone(&table.rows) as Arc<_> };
+        let plan = Plan::Batches { columns: cols, rows: Arc::clone(&table.rows) as Arc<_>, counted: Counted::Nothing };
         (plan, Source::new(alias, None, columns))
     }
 }

@@ -3,6 +3,7 @@
 use super::hints::nearest;
 use super::{Binder, Source, SourceColumn, Target};
 use crate::engine::Block;
+use crate::exec::limits::{Counted, Limit};
 use crate::exec::numbers::Series;
 use crate::exec::system_rows::{Unmade, made, part_of_name};
 use crate::exec::{QueryEnv, TableRows};
@@ -94,6 +95,14 @@ pub fn unknown_table(env: &QueryEnv, db: &str, name: &str) -> Error {
         near.first().map(|near| format!(". Maybe you meant {db}.{near}?"))
     });
     Error::new(Code::UnknownTable, format!("Table {db}.{name} does not exist{}", near.unwrap_or_default()))
+}
+
+/// Rows that are in no table of the store, as a source of which the limits of a query count that.
+pub(super) fn counted_as((mut plan, source): (Plan, Source), what: Counted) -> (Plan, Source) {
+    if let Plan::Values { counted, .. } | Plan::Batches { counted, .. } = &mut plan {
+        *counted = what;
+    }
+    (plan, source)
 }
 
 impl<'a> Binder<'a> {
@@ -190,8 +199,14 @@ impl<'a> Binder<'a> {
             cols.push(Col { id, ty: ty.clone() });
             arrays.push(Arc::clone(array));
         }
-        let plan = Plan::Values { columns: cols, arrays, rows: block.rows };
+        let plan = Plan::Values { columns: cols, arrays, rows: block.rows, counted: Counted::Nothing };
         (plan, Source::new(alias, name, columns))
+    }
+
+    /// The same of rows that the query's text has: `values` and `format`.
+    pub(super) fn written_source(&self, block: &Block, alias: Option<String>) -> Result<(Plan, Source)> {
+        let limits = Limit::all(&self.settings())?;
+        Ok(counted_as(self.rows_source(block, alias, None), Counted::Block(limits)))
     }
 
     fn system_table(&self, db: &str, name: &str, alias: Option<String>) -> Result<Option<(Plan, Source)>> {

@@ -245,7 +245,7 @@ impl Binder<'_> {
                 crate::exec::file_rows::as_wanted(self.env, &mut block, &wanted)?;
                 held.resize(block.bytes())?;
                 self.env.hold(held);
-                Ok(self.rows_source(&block, alias, None))
+                self.written_source(&block, alias)
             }
         }
     }
@@ -495,7 +495,7 @@ impl Binder<'_> {
         }
         drop(meters);
         self.env.hold(self.env.memory.reserve(block.bytes())?);
-        Ok(self.rows_source(&block, alias, None))
+        self.written_source(&block, alias)
     }
 }
 

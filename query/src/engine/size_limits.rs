@@ -109,6 +109,11 @@ impl SizeLimit {
         self.overflow != Overflow::Throw && (is_kept || self.of == Limited::Answer)
     }
 
+    /// Whether all columns of the rows count, also those that nobody reads: they are the keys of DISTINCT.
+    pub fn counts_unread_columns(&self) -> bool {
+        self.of == Limited::Distinct
+    }
+
     /// The least size at which a step ends under a limit of `most`.
     pub fn end_of(&self, most: u64) -> u64 {
         if self.ends_when_reached() { most } else { most.saturating_add(1) }

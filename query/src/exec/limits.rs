@@ -9,6 +9,8 @@ use olly_types::{Code, Error, Result};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+const COLUMNS: &str = "max_columns_to_read";
+
 /// The most rows or bytes that may be read: by all scans of a statement together, or by one where its subquery has another limit.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Limit {
@@ -38,6 +40,35 @@ impl Limit {
     /// Whether so many rows may be within it.
     pub fn allows(&self, rows: usize) -> bool {
         !self.of_rows || rows as u64 <= self.most
+    }
+}
+
+/// What the limits count of rows that are in no table of the store: what they do in ClickHouse, which goes by the source.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Counted {
+    /// Rows that no query names as its source: those of an inserted block, of a recursive CTE, of what is made once.
+    Nothing,
+    /// The columns alone: of `file`, `input` and system tables.
+    Columns,
+    /// The same of a dictionary in which a join looks its rows up.
+    LookedUp,
+    /// Also the rows, under the limits of the query that has them in its FROM: of a dictionary.
+    Rows(Vec<Limit>),
+    /// The same of `values` and `format`, whose rows are one block: neither LIMIT nor the mode `break` leaves any out.
+    Block(Vec<Limit>),
+}
+
+impl Counted {
+    /// Those that hold for its rows, if any do.
+    pub(super) fn limits(&self, env: &QueryEnv) -> Result<Option<ReadLimits>> {
+        let (Counted::Rows(own) | Counted::Block(own)) = self else { return Ok(None) };
+        let limits = ReadLimits::of(env, own)?;
+        Ok((!limits.most.is_empty()).then_some(limits))
+    }
+
+    /// Whether any limit holds for its rows or columns.
+    pub(super) fn is_limited(&self, env: &QueryEnv) -> Result<bool> {
+        Ok(*self != Counted::Nothing && (env.settings.u64_or(COLUMNS, 0)? > 0 || self.limits(env)?.is_some()))
     }
 }
 
@@ -169,7 +200,7 @@ impl ReadLimits {
 
 /// Refuses a scan of more columns than max_columns_to_read.
 pub fn columns(env: &QueryEnv, columns: usize) -> Result<()> {
-    let limit = env.settings.u64_or("max_columns_to_read", 0)?;
+    let limit = env.settings.u64_or(COLUMNS, 0)?;
     if limit > 0 && columns as u64 > limit {
         let text = format!("Limit for number of columns to read exceeded. Requested: {columns}, maximum: {limit}");
         return Err(Error::new(Code::TooManyColumns, text));

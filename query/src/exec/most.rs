@@ -24,6 +24,9 @@ impl RowOperator for Most {
     fn name(&self) -> &'static str {
         "MostExec"
     }
+    fn prunable(&self) -> bool {
+        !self.0.counts_unread_columns()
+    }
     fn run(
         self: Arc<Self>,
         inputs: Vec<SendableRecordBatchStream>,

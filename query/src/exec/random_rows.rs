@@ -129,6 +129,7 @@ impl TableProvider for RandomTable {
         limit: Option<usize>,
     ) -> DfResult<Arc<dyn ExecutionPlan>> {
         let read: Vec<usize> = projection.cloned().unwrap_or_else(|| (0..self.rows.columns.len()).collect());
+        super::limits::columns(&self.env.0, read.len()).map_err(to_df)?;
         let schema = Arc::new(self.schema.project(&read)?);
         let columns = read.iter().filter_map(|place| self.rows.columns.get(*place).cloned()).collect();
         let (rows, env) = (RandomRows { columns, ..self.rows.clone() }, Arc::clone(&self.env.0));

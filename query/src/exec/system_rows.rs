@@ -4,6 +4,7 @@
 //! Invariant: only rows are left out that a condition would leave out anyway. The conditions stay where they are.
 
 use super::QueryEnv;
+use super::limits::Counted;
 use crate::engine::{Settings, SystemContext};
 use crate::expr::metered::value_at;
 use crate::expr::{Expr, eval};
@@ -102,7 +103,7 @@ pub(crate) fn made(env: &QueryEnv, table: &Unmade, conditions: &[Expr]) -> Resul
     let context = SystemContext { unwanted: &unwanted, counts_parts, ..env.system_context(&table.settings) };
     let block = env.shared.system.rows(&table.name, &context)?;
     let arrays = block.columns.into_iter().map(|(_, _, array)| array).collect();
-    Ok(Plan::Values { columns: table.columns.clone(), arrays, rows: block.rows })
+    Ok(Plan::Values { columns: table.columns.clone(), arrays, rows: block.rows, counted: Counted::Columns })
 }
 
 /// The tables for which one of these conditions on database and name does not hold.

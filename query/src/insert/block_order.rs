@@ -49,7 +49,7 @@ fn sort_behind_joins(plan: &mut Plan, place: &Col) {
 /// Gives the rows the column `place`, if each is made of one row in memory; else nothing changes.
 fn number(plan: &mut Plan, place: &Col) -> bool {
     match plan {
-        Plan::Values { columns, arrays, rows } => {
+        Plan::Values { columns, arrays, rows, .. } => {
             columns.push(place.clone());
             arrays.push(places(*rows));
             true

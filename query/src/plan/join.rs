@@ -5,6 +5,7 @@ use super::nodes::Steps;
 use super::udf::{ExprUdf, df_column, df_expr, local};
 use super::{Alternative, Col, Inequality, Join, Nulls, Pick, Plan, column_name};
 use crate::engine::size_limits::Limited;
+use crate::exec::limits::Counted;
 use crate::exec::match_join::{MatchJoin, Named};
 use crate::exec::small::gives_few;
 use crate::expr::Expr;
@@ -22,10 +23,11 @@ pub(super) struct Parts<'p> {
     pub nulls: &'p Nulls,
 }
 
-/// Whether a side of a join is a table of engine Join. That of a RIGHT JOIN may have become the left one.
+/// Whether a side of a join is a table of engine Join, or a dictionary. That of a RIGHT JOIN may have become the left one.
 fn is_lookup(side: &Plan) -> bool {
     match side {
         Plan::Scan(scan) => scan.borrow().is_lookup,
+        Plan::Values { counted, .. } => *counted == Counted::LookedUp,
         Plan::Filter { input, .. } | Plan::Extend { input, .. } | Plan::LimitBy { input, .. } => is_lookup(input),
         _ => false,
     }
@@ -34,7 +36,7 @@ fn is_lookup(side: &Plan) -> bool {
 impl Lower<'_> {
     pub(super) fn join(&self, join: &Parts<'_>) -> Result<LogicalPlan> {
         let (left, right) = (self.plan(join.left)?, self.plan(join.right)?);
-        // ClickHouse limits the hash tables that it makes: none without keys, none for a Join table, and none by algorithms that spill.
+        // ClickHouse limits the hash tables that it makes: none without keys, none for what is looked up, and none by algorithms that spill.
         let is_hashed = !matches!(join.kind, Join::Cross | Join::Match { pick: Pick::Same, .. });
         let is_hashed =
             is_hashed && !self.env.settings.joins_only_by(&["grace_hash", "partial_merge", "full_sorting_merge"]);

@@ -18,9 +18,9 @@ use crate::bind::call_named;
 use crate::engine::size_limits::{Limited, Overflow};
 use crate::exec::QueryEnv;
 use crate::exec::array_join::ArrayJoin;
-use crate::exec::batches::BatchesTable;
+use crate::exec::batches::{BatchesTable, in_memory};
 use crate::exec::before_aggregation::BeforeAggregation;
-use crate::exec::limits::Limit;
+use crate::exec::limits::{Counted, Limit};
 use crate::exec::most_partitions::note_groups;
 use crate::exec::numbers::NumbersTable;
 use crate::exec::random_rows::RandomTable;
@@ -29,9 +29,7 @@ use crate::exec::unread::note_first_rows;
 use crate::expr::{Expr, ExprKind};
 use crate::func::internal::sort_type;
 use crate::func::{EvalContext, registry};
-use arrow::array::RecordBatch;
 use arrow::datatypes::{Field, Schema};
-use datafusion::datasource::MemTable;
 use datafusion::logical_expr::{
     AggregateUDF, Expr as DfExpr, Extension, LogicalPlan, LogicalPlanBuilder, ScalarUDF, SortExpr, Union, lit,
 };
@@ -175,17 +173,11 @@ impl<'a> Lower<'a> {
             Plan::Random { rows, settings } => {
                 nodes::scan(self.temporary(), Arc::new(RandomTable::new(rows, settings, self.env)?))
             }
-            Plan::Values { columns, arrays, rows } => {
-                let schema = schema_of(columns);
-                let options = arrow::array::RecordBatchOptions::new().with_row_count(Some(*rows));
-                let batch = RecordBatch::try_new_with_options(Arc::clone(&schema), arrays.clone(), &options)
-                    .map_err(crate::expr::internal)?;
-                let table = MemTable::try_new(schema, vec![vec![batch]]).map_err(df)?;
-                nodes::scan(self.temporary(), Arc::new(table))
+            Plan::Values { columns, arrays, rows, counted } => {
+                nodes::scan(self.temporary(), in_memory(columns, (arrays.as_slice(), *rows), counted, self.env)?)
             }
-            Plan::Batches { columns, rows } => {
-                let table = Arc::new(BatchesTable::new(columns, rows, self.env));
-                nodes::scan(self.temporary(), table)
+            Plan::Batches { columns, rows, counted } => {
+                nodes::scan(self.temporary(), Arc::new(BatchesTable::new(columns, rows, counted, self.env)))
             }
             Plan::System(table) => {
                 Err(Error::new(Code::LogicalError, format!("system.{} has no rows yet", table.name)))
@@ -384,7 +376,8 @@ impl<'a> Lower<'a> {
             && let Some(rows) = scan.borrow().snapshot.exact_rows()
         {
             let count = olly_types::value::array_of(&[Value::UInt(rows)], &Type::UInt64)?;
-            return self.plan(&Plan::Values { columns: vec![column.clone()], arrays: vec![count], rows: 1 });
+            let (columns, arrays) = (vec![column.clone()], vec![count]);
+            return self.plan(&Plan::Values { columns, arrays, rows: 1, counted: Counted::Nothing });
         }
         note_groups(self.env, input, keys, aggs)?;
         let extremes = if keys.is_empty() && sets.is_none() { with_extremes(self.env, input, aggs) } else { None };

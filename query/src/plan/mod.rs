@@ -29,6 +29,7 @@ use crate::engine::size_limits::SizeLimit;
 use crate::exec::extremes::Seen;
 use crate::exec::fill_row::FillColumn;
 use crate::exec::fold::Stay;
+use crate::exec::limits::Counted;
 use crate::exec::most_partitions::MostPartitions;
 use crate::exec::numbers::Series;
 use crate::exec::random_rows::RandomRows;
@@ -320,10 +321,12 @@ pub enum Plan {
         columns: Vec<Col>,
         arrays: Vec<ArrayRef>,
         rows: usize,
+        counted: Counted,
     },
     Batches {
         columns: Vec<Col>,
         rows: Arc<dyn Batches>,
+        counted: Counted,
     },
     /// Becomes [`Plan::Values`] before the plan is lowered.
     System(Rc<Unmade>),

@@ -5,6 +5,7 @@
 use super::arguments;
 use crate::bind::from::subquery_source;
 use crate::bind::{Binder, Source, view_query};
+use crate::exec::limits::Counted;
 use crate::exec::small::is_small;
 use crate::plan::{Col, Made, Plan};
 use crate::sql::ast::{self, ExprKind};
@@ -49,7 +50,7 @@ impl Binder<'_> {
                 Made { end: Some(end), ..Made::new(&self.env.memory)? }
             }
         };
-        bound.plan = Plan::Batches { columns, rows: Arc::new(rows) };
+        bound.plan = Plan::Batches { columns, rows: Arc::new(rows), counted: Counted::Nothing };
         Ok(subquery_source(bound, alias))
     }
 
