@@ -10,11 +10,12 @@ use super::prune::Columns;
 use crate::bind::substituted;
 use crate::expr::{Expr, ExprKind, eval};
 use crate::func::{Column, EvalContext, meeting};
-use crate::plan::Plan;
+use crate::plan::{Plan, Scan};
 use arrow::buffer::BooleanBuffer;
 use olly_types::Result;
 use olly_types::port::{ScanBatch, ScanColumn, ScanPlan};
 use olly_types::schema::TableSchema;
+use std::cell::RefCell;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -24,27 +25,40 @@ const GRANULE: u64 = 8192;
 /// Nodes of an expression that is followed down to a scan, to be compared with the keys of its table.
 pub(super) const MOST_NODES: usize = 1_000;
 
-/// Marks the scan below a sort of the first `rows` as [cut by its key](crate::plan::Scan::is_cut_by_key), if `order` follows that. Only
+/// Marks the scan below a sort of the first `rows` as [cut by its key](Scan::is_cut_by_key), if `order` follows that. Only
 /// beside a limit, where it matters.
 pub fn note_first_rows(env: &Arc<QueryEnv>, input: &Plan, order: Expr, rows: usize) -> Result<()> {
-    match input {
-        Plan::Filter { input, .. } => note_first_rows(env, input, order, rows),
-        Plan::Project { input, exprs } | Plan::Extend { input, exprs } => {
-            substituted(order, exprs, MOST_NODES).map_or(Ok(()), |order| note_first_rows(env, input, order, rows))
-        }
-        Plan::Scan(scan) => {
-            let mut scan = scan.borrow_mut();
-            let table = Arc::clone(scan.snapshot.schema());
-            let limits = Limit::all(&scan.settings)?;
-            if table.engine.is_merge_tree() && !limits.is_empty() && limits.iter().all(|limit| limit.allows(rows)) {
-                let (ids, columns): (Vec<usize>, Columns) =
-                    scan.columns.iter().map(|(id, column, ty)| (*id, Some((column.clone(), ty.clone())))).unzip();
-                scan.is_cut_by_key |= follows_key(env, &table, &order.by_places(&ids)?, &columns)?;
-            }
-            Ok(())
-        }
-        _ => Ok(()),
+    let Some((scan, order)) = scan_below(input, order) else { return Ok(()) };
+    let mut scan = scan.borrow_mut();
+    let limits = Limit::all(&scan.settings)?;
+    if !limits.is_empty() && limits.iter().all(|limit| limit.allows(rows)) && is_of_key(env, &scan, &order)? {
+        scan.is_cut_by_key = true;
     }
+    Ok(())
+}
+
+/// Whether `order` follows the key of the table whose rows these are, so that ClickHouse may read them in it and sort nothing.
+pub fn may_come_sorted(env: &Arc<QueryEnv>, input: &Plan, order: &Expr) -> Result<bool> {
+    scan_below(input, order.clone()).map_or(Ok(false), |(scan, order)| is_of_key(env, &scan.borrow(), &order))
+}
+
+/// The scan whose rows these are, in its order, and an expression over its columns.
+fn scan_below(input: &Plan, e: Expr) -> Option<(&RefCell<Scan>, Expr)> {
+    match input {
+        Plan::Filter { input, .. } => scan_below(input, e),
+        Plan::Project { input, exprs } | Plan::Extend { input, exprs } => {
+            scan_below(input, substituted(e, exprs, MOST_NODES)?)
+        }
+        Plan::Scan(scan) => Some((&**scan, e)),
+        _ => None,
+    }
+}
+
+fn is_of_key(env: &Arc<QueryEnv>, scan: &Scan, order: &Expr) -> Result<bool> {
+    let table = scan.snapshot.schema();
+    let (ids, columns): (Vec<usize>, Columns) =
+        scan.columns.iter().map(|(id, column, ty)| (*id, Some((column.clone(), ty.clone())))).unzip();
+    Ok(table.engine.is_merge_tree() && follows_key(env, table, &order.by_places(&ids)?, &columns)?)
 }
 
 pub(super) struct Unread {

@@ -519,11 +519,12 @@ impl<'a> Lower<'a> {
     }
 
     fn sort(&self, input: &Plan, keys: &[SortKey], fetch: Option<usize>) -> Result<LogicalPlan> {
-        if let (Some(rows), [first, ..]) = (fetch, keys) {
+        let plan = if let (Some(rows), [first, ..]) = (fetch, keys) {
             note_first_rows(self.env, input, first.expr.clone(), rows)?;
-        }
-        let plan = self.plan(input)?;
-        let plan = if fetch.is_none() { self.kept(plan, Limited::Sort)? } else { plan };
+            self.kept_of_first(input, &first.expr, rows)?
+        } else {
+            self.kept(self.plan(input)?, Limited::Sort)?
+        };
         self.sorted(plan, &input.columns(), keys, fetch)
     }
 

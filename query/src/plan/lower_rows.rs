@@ -5,7 +5,7 @@ use super::lower::{Lower, df};
 use super::nodes::Steps;
 use super::udf::{df_column, df_expr};
 use super::{Col, ColId, Fold, Plan, SortKey, column_name};
-use crate::engine::size_limits::Limited;
+use crate::engine::size_limits::{Limited, Overflow};
 use crate::exec::contenders::Contenders;
 use crate::exec::extremes::Seen;
 use crate::exec::fence::Fence;
@@ -21,6 +21,7 @@ use crate::exec::rows::{RowOperator, Rows};
 use crate::exec::set_operation::SetOperation;
 use crate::exec::small::is_small;
 use crate::exec::totals::{AddTotals, Sums};
+use crate::exec::unread::may_come_sorted;
 use crate::expr::{Expr, ExprKind};
 use arrow::compute::SortOptions;
 use datafusion::logical_expr::{Expr as DfExpr, Extension, LogicalPlan};
@@ -98,6 +99,29 @@ impl Lower<'_> {
     pub(super) fn kept(&self, plan: LogicalPlan, keeper: Limited) -> Result<LogicalPlan> {
         let Some(limit) = keeper.by(&self.env.settings)? else { return Ok(plan) };
         through(Most(limit), plan, Vec::new())
+    }
+
+    /// The same for a sort of the first `rows` by `first` and further keys. It keeps too many only if these are.
+    pub(super) fn kept_of_first(&self, input: &Plan, first: &Expr, rows: usize) -> Result<LogicalPlan> {
+        let plan = self.plan(input)?;
+        match Limited::Sort.by(&self.env.settings)? {
+            Some(mut limit) if (1..rows as u64).contains(&limit.rows) && !may_come_sorted(self.env, input, first)? => {
+                limit.bytes = 0;
+                through(Most(limit), plan, Vec::new())
+            }
+            _ => Ok(plan),
+        }
+    }
+
+    /// The same for the rows of `input` that a window sorts. As in ClickHouse no mode leaves any out.
+    pub(super) fn kept_of_window(&self, plan: LogicalPlan, input: &Plan, first: Option<&Expr>) -> Result<LogicalPlan> {
+        match (Limited::Sort.by(&self.env.settings)?, first) {
+            (Some(mut limit), Some(first)) if !may_come_sorted(self.env, input, first)? => {
+                limit.overflow = Overflow::Throw;
+                through(Most(limit), plan, Vec::new())
+            }
+            _ => Ok(plan),
+        }
     }
 
     /// Rows with the values of `exprs`. Where these depend on the rows before, conditions stay above them.

@@ -20,7 +20,7 @@ impl Lower<'_> {
         order: &[SortKey],
         calls: &[(Col, AggCall, Frame)],
     ) -> Result<LogicalPlan> {
-        let below = input.columns();
+        let (below, first) = (input.columns(), partition.first().or(order.first().map(|k| &k.expr)));
         let columns = |more: &[(Col, AggCall, Frame)]| -> Vec<DfExpr> {
             let all = below.iter().chain(more.iter().map(|(c, _, _)| c));
             all.map(|c| df_column(&column_name(c.id))).collect()
@@ -72,7 +72,7 @@ impl Lower<'_> {
         let windows = Windows { partition, order: keys, value, calls: calls_of };
         let more = list.len() > below.len();
         let rows = if more { self.plan(input)?.project(list)? } else { self.plan(input)? };
-        let node = WindowNode::new(rows, Arc::new(windows)).map_err(df)?;
+        let node = WindowNode::new(self.kept_of_window(rows, input, first)?, Arc::new(windows)).map_err(df)?;
         let plan = LogicalPlan::Extension(Extension { node: Arc::new(node) });
         if more { plan.project(columns(calls)) } else { Ok(plan) }
     }
