@@ -18,6 +18,7 @@ use crate::plan::udf::from_df;
 use crate::plan::{Bound, Order, Output, Plan, Width};
 use arrow::array::RecordBatch;
 use async_trait::async_trait;
+use datafusion::execution::TaskContext;
 use datafusion::execution::disk_manager::DiskManagerBuilder;
 use datafusion::execution::runtime_env::RuntimeEnv;
 use datafusion::execution::session_state::{SessionState, SessionStateBuilder};
@@ -28,7 +29,7 @@ use datafusion::prelude::SessionConfig;
 use futures::StreamExt;
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result, limits};
-use std::collections::VecDeque;
+use std::collections::{HashMap, VecDeque};
 use std::sync::{Arc, LazyLock};
 use std::time::Instant;
 use tokio::sync::mpsc;
@@ -36,7 +37,9 @@ use tokio::sync::mpsc;
 /// A bound query as DataFusion's logical plan, with what is needed to make and start its operators.
 pub struct Planned {
     plan: LogicalPlan,
-    state: SessionState,
+    order: Order,
+    config: SessionConfig,
+    runtime: Arc<RuntimeEnv>,
     env: Arc<QueryEnv>,
     seen: Option<Arc<Seen>>,
     before_aggregation: Option<BeforeAggregation>,
@@ -51,35 +54,65 @@ impl Planned {
             bound.plan.drop_unread_windows();
             bound.plan.compute_late();
         }
-        let state = state(env, &bound.plan)?;
-        if state.config().target_partitions() > 1 {
+        let order = bound.plan.inner_sorts();
+        let config = config(env, &bound.plan, order)?;
+        let runtime = runtime(env, config.target_partitions())?;
+        if config.target_partitions() > 1 {
             bound.plan.free_folds_of_order(&|rows| super::sort::may_keep(env, rows));
         }
         let mut lower = Lower::new(env);
         let (plan, before_aggregation) = (lower.bound(bound)?, lower.before_aggregation.take());
         env.cancel.check()?;
         env.counters.spend(Phase::Logical, began.elapsed());
-        Ok(Planned { plan, state, env: Arc::clone(env), seen: Seen::of(&bound.plan), before_aggregation })
+        Ok(Planned {
+            plan,
+            order,
+            config,
+            runtime,
+            env: Arc::clone(env),
+            seen: Seen::of(&bound.plan),
+            before_aggregation,
+        })
+    }
+
+    /// DataFusion's state for a plan that goes through its rules.
+    fn with_rules(&self) -> SessionState {
+        let mut physical = super::rules::physical(&self.env.cancel);
+        if self.order != Order::Free {
+            // DataFusion takes sorts away that no operator asks for; where a subquery is sorted, ClickHouse's aggregates see that order.
+            let at = physical.iter().position(|r| r.name() == "EnsureRequirements").unwrap_or(0);
+            physical.insert(at, Arc::new(super::keep_sorts::KeepSorts));
+        }
+        SessionStateBuilder::new()
+            .with_session_id(String::new())
+            .with_config(self.config.clone())
+            .with_runtime_env(Arc::clone(&self.runtime))
+            .with_query_planner(Arc::new(super::rows::Planner(Arc::clone(&self.env))))
+            .with_analyzer_rules(Vec::new())
+            .with_optimizer_rules(super::rules::logical(&self.env.cancel))
+            .with_physical_optimizer_rules(physical)
+            .build()
     }
 
     /// The logical plan after its rules.
     pub fn optimized(&mut self) -> Result<LogicalPlan> {
-        // Not by way of the state, whose analyzer has nothing to do here and would copy the plan.
-        self.state.optimizer().optimize(std::mem::take(&mut self.plan), &self.state, |_, _| {}).map_err(from_df)
+        optimized(std::mem::take(&mut self.plan), &self.with_rules())
     }
 
     /// The operators as they would run. Called on a blocking thread.
     pub fn operators(&mut self) -> Result<Arc<dyn ExecutionPlan>> {
-        super::guard::guarded(self.physical()?, self.state.config().batch_size(), &self.env)
+        super::guard::guarded(self.physical()?, self.config.batch_size(), &self.env)
     }
 
     /// DataFusion's physical plan.
     fn physical(&mut self) -> Result<Arc<dyn ExecutionPlan>> {
         if let Some(linear) = Linear::of(&self.plan) {
-            return self.env.shared.runtime.block_on(linear.operators(&self.state, &self.env)).map_err(from_df);
+            let state = without_rules(&self.config);
+            return self.env.shared.runtime.block_on(linear.operators(&state, &self.env)).map_err(from_df);
         }
-        let plan = self.optimized()?;
-        let made = self.state.query_planner().create_physical_plan(&plan, &self.state);
+        let state = self.with_rules();
+        let plan = optimized(std::mem::take(&mut self.plan), &state)?;
+        let made = state.query_planner().create_physical_plan(&plan, &state);
         self.env.shared.runtime.block_on(made).map_err(from_df)
     }
 
@@ -88,17 +121,27 @@ impl Planned {
     pub fn start(mut self, header: Vec<Output>, before_limit: Option<BeforeLimit>) -> Result<StreamSource> {
         let began = Instant::now();
         let mut plan = self.physical()?;
-        let Planned { state, env, seen, before_aggregation, .. } = self;
+        let Planned { config, runtime, env, seen, before_aggregation, .. } = self;
         if let Some(count) = &before_limit {
             plan = count.counted(&plan)?;
         }
         env.counters.ones(ones(&plan));
-        let plan = super::guard::guarded(plan, state.config().batch_size(), &env)?;
+        let plan = super::guard::guarded(plan, config.batch_size(), &env)?;
         env.counters.spend(Phase::Physical, began.elapsed());
         let streams = {
             // Some operators start tasks at once.
             let _runtime = env.shared.runtime.enter();
-            execute_stream_partitioned(plan, state.task_ctx()).map_err(from_df)?
+            let context = TaskContext::new(
+                None,
+                String::new(),
+                config,
+                HashMap::new(),
+                HashMap::new(),
+                HashMap::new(),
+                HashMap::new(),
+                runtime,
+            );
+            execute_stream_partitioned(plan, Arc::new(context)).map_err(from_df)?
         };
         let noted = |stream: SendableRecordBatchStream| -> SendableRecordBatchStream {
             let (schema, spill) = (stream.schema(), env.spill.get().cloned());
@@ -113,9 +156,8 @@ impl Planned {
     }
 }
 
-/// DataFusion's state for one plan.
-fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
-    let order = plan.inner_sorts();
+/// DataFusion's configuration for one plan. `order`: what its inner sorts ask for.
+fn config(env: &Arc<QueryEnv>, plan: &Plan, order: Order) -> Result<SessionConfig> {
     let mut config = SessionConfig::new()
         .with_target_partitions(threads(env)?)
         .with_batch_size(env.settings.batch_rows())
@@ -144,22 +186,23 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
     options.optimizer.skip_failed_rules = false;
     options.optimizer.enable_dynamic_filter_pushdown = false;
     options.execution.skip_partial_aggregation_probe_ratio_threshold = 1.1;
-    let runtime = runtime(env, config.target_partitions())?;
-    let mut physical = super::rules::physical(&env.cancel);
-    if order != Order::Free {
-        // DataFusion takes sorts away that no operator asks for; where a subquery is sorted, ClickHouse's aggregates see that order.
-        let at = physical.iter().position(|r| r.name() == "EnsureRequirements").unwrap_or(0);
-        physical.insert(at, Arc::new(super::keep_sorts::KeepSorts));
-    }
-    Ok(SessionStateBuilder::new()
-        .with_session_id(String::new())
-        .with_config(config)
-        .with_runtime_env(runtime)
-        .with_query_planner(Arc::new(super::rows::Planner(Arc::clone(env))))
-        .with_analyzer_rules(Vec::new())
-        .with_optimizer_rules(super::rules::logical(&env.cancel))
-        .with_physical_optimizer_rules(physical)
-        .build())
+    Ok(config)
+}
+
+/// A state for a linear plan, whose sources look at nothing but its configuration.
+fn without_rules(config: &SessionConfig) -> SessionState {
+    static BARE: LazyLock<SessionState> = LazyLock::new(|| {
+        let bare = SessionStateBuilder::new().with_analyzer_rules(Vec::new()).with_optimizer_rules(Vec::new());
+        bare.with_physical_optimizer_rules(Vec::new()).with_session_id(String::new()).build()
+    });
+    let mut state = SessionState::clone(&BARE);
+    *state.config_mut() = config.clone();
+    state
+}
+
+/// Not by way of the state, whose analyzer has nothing to do here and would copy the plan.
+fn optimized(plan: LogicalPlan, state: &SessionState) -> Result<LogicalPlan> {
+    state.optimizer().optimize(plan, state, |_, _| {}).map_err(from_df)
 }
 
 /// The query's memory, shared by so many partitions, and its place to spill, as DataFusion's operators take them.
