@@ -5,6 +5,7 @@
 use super::QueryEnv;
 use super::filter::FilterRowsExec;
 use super::node::{Operator, over_one_input};
+use super::sort::OrderExec;
 use crate::engine::Settings;
 use crate::engine::settings::BLOCK;
 use crate::plan::Plan;
@@ -30,6 +31,7 @@ pub(super) const LIMITING: &[&str] = &[
     "LocalLimitExec",
     super::limit::NAME,
     super::limit::NAME_OVER_SORT,
+    "OrderExec",
     "SortExec",
     "SortExec(TopK)",
     "SortPreservingMergeExec",
@@ -100,7 +102,7 @@ impl BeforeLimit {
         let ([child], true) = (children.as_slice(), LIMITING.contains(&name) || PASSING.contains(&name)) else {
             return Ok(plan.fetch().map(|fetch| self.within(plan, fetch)));
         };
-        let is_lowest = name == super::limit::NAME || plan.is::<SortExec>();
+        let is_lowest = name == super::limit::NAME || plan.is::<SortExec>() || plan.is::<OrderExec>();
         let child = match if is_lowest { None } else { self.at_limit(child)? } {
             Some(child) => child,
             None if plan.fetch().is_some() || matches!(name, super::limit::NAME | super::limit::NAME_OVER_SORT) => {

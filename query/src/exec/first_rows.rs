@@ -29,7 +29,6 @@ use datafusion::execution::TaskContext;
 use datafusion::physical_expr::LexOrdering;
 use datafusion::physical_expr::expressions::Column;
 use datafusion::physical_plan::limit::LocalLimitExec;
-use datafusion::physical_plan::sorts::sort::SortExec;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, ExecutionPlanProperties, PlanProperties, SendableRecordBatchStream,
@@ -52,8 +51,8 @@ const MOST: u64 = 1 << 30;
 const PER_ROW: u64 = 16;
 
 /// What stands in the place of a sort with a LIMIT of `wanted` rows.
-pub(super) fn first_rows(sort: &SortExec, wanted: usize, env: &Arc<QueryEnv>) -> DfResult<Operator> {
-    let (order, input) = (sort.expr(), sort.input());
+pub(super) fn first_rows(sort: &OrderExec, wanted: usize, env: &Arc<QueryEnv>) -> DfResult<Operator> {
+    let (order, input) = (&sort.order, &sort.input);
     let mut ordered = 0;
     while input.output_ordering().is_some()
         && ordered < order.len()
@@ -66,7 +65,7 @@ pub(super) fn first_rows(sort: &SortExec, wanted: usize, env: &Arc<QueryEnv>) ->
     }
     let places: Option<Vec<usize>> = order.iter().map(|key| key.expr.downcast_ref().map(Column::index)).collect();
     let Some(places) = places.filter(|_| wanted <= SELECTED) else {
-        return OrderExec::sort(sort, env);
+        return Ok(Arc::new(sort.clone()));
     };
     let threshold = Arc::new(Threshold::new(order.iter().map(|key| key.options).collect()));
     let counts_all = is_exact(&env.settings).map_err(to_df)?;

@@ -72,10 +72,11 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
         if let Some(filter) = node.downcast_ref::<FilterExec>() {
             return Ok(Transformed::yes(guard(Arc::new(FilterRowsExec::of(filter, env)), Counts::All)));
         }
-        if let Some(sort) = node.downcast_ref::<SortExec>() {
+        let theirs = node.downcast_ref::<SortExec>().map(|sort| OrderExec::sort(sort, env));
+        if let Some(sort) = theirs.as_ref().or(node.downcast_ref::<OrderExec>()) {
             return Ok(Transformed::yes(match sort.fetch() {
                 Some(rows) => first_rows(sort, rows, env)?,
-                None => OrderExec::sort(sort, env)?,
+                None => sort.where_needed()?,
             }));
         }
         if let Some(merge) = node.downcast_ref::<SortPreservingMergeExec>() {

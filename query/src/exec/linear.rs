@@ -12,6 +12,7 @@ use super::filter::FilterRowsExec;
 use super::node::Operator;
 use super::project::ProjectExec;
 use super::rows::{Rows, extension};
+use super::sort::OrderExec;
 use crate::plan::MOST_CONDITIONS;
 use crate::plan::udf::{ExprUdf, to_df};
 use datafusion::catalog::{Session, TableProvider};
@@ -28,7 +29,6 @@ use datafusion::physical_plan::aggregates::{AggregateExec, AggregateMode, Physic
 use datafusion::physical_plan::coalesce_partitions::CoalescePartitionsExec;
 use datafusion::physical_plan::limit::GlobalLimitExec;
 use datafusion::physical_plan::repartition::RepartitionExec;
-use datafusion::physical_plan::sorts::sort::SortExec;
 use datafusion::physical_plan::sorts::sort_preserving_merge::SortPreservingMergeExec;
 use datafusion::physical_plan::{ExecutionPlanProperties, Partitioning};
 use std::collections::{HashMap, HashSet};
@@ -407,7 +407,7 @@ impl<'p, 's> Built<'p, 's> {
         let order = LexOrdering::new(keys.iter().map(key).collect::<DfResult<Vec<_>>>()?);
         let order = order.ok_or_else(|| missing("the key of a sort"))?;
         let several = own.operator.output_partitioning().partition_count() > 1;
-        let sort = SortExec::new(order.clone(), own.operator).with_preserve_partitioning(several).with_fetch(fetch);
+        let sort = OrderExec::new(own.operator, order.clone(), fetch, own.query.env);
         let operator: Operator = match several {
             true => Arc::new(SortPreservingMergeExec::new(order, Arc::new(sort)).with_fetch(fetch)),
             false => Arc::new(sort),
@@ -417,7 +417,7 @@ impl<'p, 's> Built<'p, 's> {
 
     fn limit(self, limit: Limit) -> Built<'p, 's> {
         let input = one_partition(self.operator);
-        let sorted = input.is::<SortExec>() || input.is::<SortPreservingMergeExec>();
+        let sorted = input.is::<OrderExec>() || input.is::<SortPreservingMergeExec>();
         let operator: Operator = match sorted && limit.skip == 0 && input.fetch() == limit.fetch {
             true => input,
             false => Arc::new(GlobalLimitExec::new(input, limit.skip, limit.fetch)),

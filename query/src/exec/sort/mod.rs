@@ -19,7 +19,7 @@ pub(super) use latest::{Latest, latest, may_keep};
 use super::QueryEnv;
 use super::batch_size::sliced;
 use super::guard::TARGET;
-use super::node::{Batches, Env, Operator, over_one_input};
+use super::node::{Batches, Env, Operator, over_one_input, plain_properties};
 use super::turns::in_turns;
 use crate::plan::udf::to_df;
 use arrow::datatypes::SchemaRef;
@@ -128,26 +128,38 @@ enum Step {
 
 #[derive(Clone, Debug)]
 pub(super) struct OrderExec {
-    input: Operator,
+    pub(super) input: Operator,
     step: Step,
-    order: LexOrdering,
+    pub(super) order: LexOrdering,
     limit: Option<usize>,
     properties: Arc<PlanProperties>,
     env: Env,
 }
 
 impl OrderExec {
-    /// In the place of a sort. Rows that come in order are not sorted again.
-    pub(super) fn sort(sort: &SortExec, env: &Arc<QueryEnv>) -> DfResult<Operator> {
-        if sort.fetch().is_none() && sort.input().equivalence_properties().ordering_satisfy(sort.expr().clone())? {
-            return Ok(Arc::clone(sort.input()));
-        }
-        Ok(OrderExec::replacing(sort, Step::Sort, sort.input(), sort.expr(), env))
+    /// A sort of each partition, for a plan that no rule will see: it tells nothing of the order of its rows, which DataFusion's sort
+    /// is long to find out.
+    pub(super) fn new(input: Operator, order: LexOrdering, limit: Option<usize>, env: &Arc<QueryEnv>) -> OrderExec {
+        let properties = plain_properties(input.schema(), &input);
+        OrderExec { input, step: Step::Sort, order, limit, properties, env: Env(Arc::clone(env)) }
+    }
+
+    /// The same as a sort of DataFusion's.
+    pub(super) fn sort(sort: &SortExec, env: &Arc<QueryEnv>) -> OrderExec {
+        OrderExec::replacing(sort, Step::Sort, sort.input(), sort.expr(), env)
     }
 
     /// In the place of a merge.
     pub(super) fn merge(merge: &SortPreservingMergeExec, env: &Arc<QueryEnv>) -> Operator {
-        OrderExec::replacing(merge, Step::Merge, merge.input(), merge.expr(), env)
+        Arc::new(OrderExec::replacing(merge, Step::Merge, merge.input(), merge.expr(), env))
+    }
+
+    /// Of a sort without a limit: rows that come in order are not sorted again.
+    pub(super) fn where_needed(&self) -> DfResult<Operator> {
+        if self.input.equivalence_properties().ordering_satisfy(self.order.clone())? {
+            return Ok(Arc::clone(&self.input));
+        }
+        Ok(Arc::new(self.clone()))
     }
 
     fn replacing(
@@ -156,9 +168,9 @@ impl OrderExec {
         input: &Operator,
         order: &LexOrdering,
         env: &Arc<QueryEnv>,
-    ) -> Operator {
+    ) -> OrderExec {
         let (input, properties, env) = (Arc::clone(input), Arc::clone(theirs.properties()), Env(Arc::clone(env)));
-        Arc::new(OrderExec { input, step, order: order.clone(), limit: theirs.fetch(), properties, env })
+        OrderExec { input, step, order: order.clone(), limit: theirs.fetch(), properties, env }
     }
 }
 
@@ -173,6 +185,9 @@ impl ExecutionPlan for OrderExec {
     over_one_input!("OrderExec", |own, input| OrderExec { input, ..own.clone() }, |_| false);
     fn properties(&self) -> &Arc<PlanProperties> {
         &self.properties
+    }
+    fn fetch(&self) -> Option<usize> {
+        self.limit
     }
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let sort = Sort::of(&self.input, &self.order, &self.env.0)?;
