@@ -4,6 +4,7 @@
 //! Invariant: a node's columns have the names, qualifiers and types that the builder would give them, on which DataFusion's rules rely.
 
 use super::lower::df;
+use super::udaf::AggUdf;
 use super::udf::ExprUdf;
 use arrow::datatypes::FieldRef;
 use datafusion::catalog::TableProvider;
@@ -36,8 +37,7 @@ pub(super) trait Steps {
 impl Steps for LogicalPlan {
     fn project(self, mut values: Vec<Expr>) -> Result<LogicalPlan> {
         values.iter_mut().try_for_each(|value| qualify(value, &self))?;
-        let fields = values.iter().map(|value| column_of(value, self.schema())).collect::<Result<_>>()?;
-        let schema = Arc::new(DFSchema::new_with_metadata(fields, HashMap::new()).map_err(df)?);
+        let schema = schema_of(values.iter(), self.schema())?;
         Projection::try_new_with_schema(values, Arc::new(self), schema).map(LogicalPlan::Projection).map_err(df)
     }
 
@@ -48,7 +48,13 @@ impl Steps for LogicalPlan {
 
     fn aggregate(self, mut keys: Vec<Expr>, mut calls: Vec<Expr>) -> Result<LogicalPlan> {
         keys.iter_mut().chain(&mut calls).try_for_each(|e| qualify(e, &self))?;
-        Aggregate::try_new(Arc::new(self), keys, calls).map(LogicalPlan::Aggregate).map_err(df)
+        let made = if matches!(keys.as_slice(), [Expr::GroupingSet(_)]) {
+            Aggregate::try_new(Arc::new(self), keys, calls)
+        } else {
+            let schema = schema_of(keys.iter().chain(&calls), self.schema())?;
+            Aggregate::try_new_with_schema(Arc::new(self), keys, calls, schema)
+        };
+        made.map(LogicalPlan::Aggregate).map_err(df)
     }
 
     fn sort(self, mut keys: Vec<SortExpr>, fetch: Option<usize>) -> Result<LogicalPlan> {
@@ -93,7 +99,12 @@ fn column_named<'s>(name: &str, input: &'s DFSchema) -> Result<(Option<&'s Table
     }
 }
 
-/// The column that a projection makes of a value.
+fn schema_of<'e>(values: impl Iterator<Item = &'e Expr>, input: &DFSchema) -> Result<Arc<DFSchema>> {
+    let fields = values.map(|value| column_of(value, input)).collect::<Result<_>>()?;
+    DFSchema::new_with_metadata(fields, HashMap::new()).map(Arc::new).map_err(df)
+}
+
+/// The column that a projection or an aggregation makes of a value.
 fn column_of(value: &Expr, input: &DFSchema) -> Result<(Option<TableReference>, FieldRef)> {
     match value {
         Expr::Column(column) => {
@@ -104,6 +115,14 @@ fn column_of(value: &Expr, input: &DFSchema) -> Result<(Option<TableReference>, 
             if let Some((ours, _)) = ExprUdf::of(&alias.expr) {
                 return Ok((None, ours.field(&alias.name)?));
             }
+            let own = match &*alias.expr {
+                Expr::Column(column) => Arc::clone(column_named(&column.name, input)?.1),
+                Expr::AggregateFunction(call) if call.func.inner().is::<AggUdf>() => {
+                    call.func.return_field(&[]).map_err(df)?
+                }
+                _ => return value.to_field(input).map_err(df),
+            };
+            return Ok((None, Arc::new(Arc::unwrap_or_clone(own).with_name(&alias.name))));
         }
         _ => {}
     }
