@@ -96,7 +96,7 @@ impl TableProvider for BatchesTable {
             let goes_on = rows > 0 && (limits.read(rows as u64, 0, bytes)? || !may_stop);
             Ok(goes_on.then_some(batch))
         });
-        let mut source = SourceExec::new("ReadFromPreparedSource".into(), schema, vec![pull], self.rows.count(), false);
+        let mut source = SourceExec::new("ReadFromPreparedSource", schema, vec![pull], self.rows.count(), false);
         // A join has the same sides with a limit as without.
         source.is_estimated = self.counted == Counted::Nothing;
         Ok(Arc::new(source))

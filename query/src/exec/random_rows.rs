@@ -156,6 +156,6 @@ impl TableProvider for RandomTable {
             Ok(limits.read(n as u64, 0, bytes)?.then_some(batch))
         });
         // As numbers without end, it is not declared so.
-        Ok(Arc::new(SourceExec::new("ReadFromGenerateRandom".into(), schema, vec![pull], None, false)))
+        Ok(Arc::new(SourceExec::new("ReadFromGenerateRandom", schema, vec![pull], None, false)))
     }
 }

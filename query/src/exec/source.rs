@@ -26,8 +26,10 @@ use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, Partitioning, PlanProperties, SendableRecordBatchStream,
 };
 use olly_types::port::{Access, Bound, First, Prune, ScanColumn, ScanPlan, ScanRequest, ScanStream, TableSnapshot};
+use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, Type};
 use parking_lot::Mutex;
+use std::fmt::Display;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Instant;
@@ -37,7 +39,7 @@ pub(super) type Pull = Box<dyn FnMut() -> Result<Option<RecordBatch>> + Send>;
 
 /// A leaf with some partitions, each read once.
 pub struct SourceExec {
-    label: String,
+    label: Arc<dyn Display + Send + Sync>,
     schema: SchemaRef,
     partitions: Mutex<Vec<Option<Pull>>>,
     rows: Option<u64>,
@@ -52,7 +54,7 @@ pub struct SourceExec {
 /// What a source over a table reads, where it may be read in any order.
 struct Scanned {
     snapshot: Arc<dyn TableSnapshot>,
-    request: ScanRequest,
+    request: Arc<ScanRequest>,
     reading: Arc<Reading>,
 }
 
@@ -67,13 +69,13 @@ struct Reading {
 
 impl std::fmt::Debug for SourceExec {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&self.label)
+        write!(f, "{}", self.label)
     }
 }
 
 impl SourceExec {
     pub(super) fn new(
-        label: String,
+        label: impl Display + Send + Sync + 'static,
         schema: SchemaRef,
         pulls: Vec<Pull>,
         rows: Option<u64>,
@@ -89,7 +91,16 @@ impl SourceExec {
         .with_scheduling_type(SchedulingType::Cooperative);
         let partitions = Mutex::new(pulls.into_iter().map(Some).collect());
         let properties = Arc::new(properties);
-        SourceExec { label, schema, partitions, rows, is_estimated: true, properties, scan: None, keys: None }
+        SourceExec {
+            label: Arc::new(label),
+            schema,
+            partitions,
+            rows,
+            is_estimated: true,
+            properties,
+            scan: None,
+            keys: None,
+        }
     }
 
     /// The rows that ClickHouse expects of it.
@@ -110,7 +121,7 @@ impl SourceExec {
         if column.access != Access::Whole || ty.is_nullable() || !ty.carrier().is_integer() {
             return Ok(None);
         }
-        let request = ScanRequest { first: Some(first(column, ty)), ..scan.request.clone() };
+        let request = ScanRequest { first: Some(first(column, ty)), ..ScanRequest::clone(&scan.request) };
         let partitions = self.properties.partitioning.partition_count().max(1);
         let mut shares: Vec<Vec<Pull>> = (0..partitions).map(|_| Vec::new()).collect();
         for (i, stream) in scan.snapshot.scan(&request, partitions).map_err(to_df)?.into_iter().enumerate() {
@@ -119,7 +130,7 @@ impl SourceExec {
             }
         }
         let pulls = shares.into_iter().map(chained).collect();
-        let source = SourceExec::new(self.label.clone(), Arc::clone(&self.schema), pulls, self.rows, false);
+        let source = SourceExec::new(Arc::clone(&self.label), Arc::clone(&self.schema), pulls, self.rows, false);
         Ok(Some(SourceExec { keys: self.keys.clone(), ..source }))
     }
 }
@@ -139,7 +150,7 @@ fn chained(mut pulls: Vec<Pull>) -> Pull {
 
 impl DisplayAs for SourceExec {
     fn fmt_as(&self, _: DisplayFormatType, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&self.label)
+        write!(f, "{}", self.label)
     }
 }
 
@@ -348,7 +359,8 @@ impl TableProvider for ScanTable {
             let together = |below| super::small_batches::together(below, Arc::clone(&whole), request.batch_rows);
             pulls = pulls.into_iter().map(together).collect();
         }
-        let label = describe(&self.label, &request, &plan, &self.snapshot.0);
+        let (request, table) = (Arc::new(request), Arc::clone(self.snapshot.0.schema()));
+        let label = Described { name: self.label.clone(), table, request: Arc::clone(&request), plan };
         let mut source = SourceExec::new(label, whole, pulls, Some(plan.rows), false);
         source.keys = self.keys_among(projection);
         // Of few rows the order shows which one is taken of several that are equal.
@@ -386,9 +398,21 @@ pub fn scans(
     Ok(out)
 }
 
-/// The line of EXPLAIN.
-fn describe(table: &str, request: &ScanRequest, plan: &ScanPlan, snapshot: &Arc<dyn TableSnapshot>) -> String {
-    let schema = snapshot.schema();
+/// The line of EXPLAIN, which is written only when it is asked for.
+struct Described {
+    name: String,
+    table: Arc<TableSchema>,
+    request: Arc<ScanRequest>,
+    plan: ScanPlan,
+}
+
+impl Display for Described {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&describe(&self.name, &self.request, &self.plan, &self.table))
+    }
+}
+
+fn describe(table: &str, request: &ScanRequest, plan: &ScanPlan, schema: &TableSchema) -> String {
     let name = |c: &ScanColumn| {
         let base = schema.column(c.column).map_or_else(|| c.column.to_string(), |d| d.name.to_string());
         match &c.access {
