@@ -101,25 +101,26 @@ pub struct ExprUdf {
     pub place: u32,
     /// What is evaluated in the place of `expr`, if anything. Planning looks at that alone, and does not wait for this.
     faster: OnceLock<Option<Expr>>,
-    key: String,
+    /// Only rules and EXPLAIN ask for it.
+    key: OnceLock<String>,
     signature: Signature,
     context: Arc<EvalContext>,
 }
 
 impl std::fmt::Debug for ExprUdf {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&self.key)
+        f.write_str(self.key())
     }
 }
 impl PartialEq for ExprUdf {
     fn eq(&self, other: &Self) -> bool {
-        self.key == other.key && self.predicate == other.predicate && self.place == other.place
+        self.key() == other.key() && self.predicate == other.predicate && self.place == other.place
     }
 }
 impl Eq for ExprUdf {}
 impl Hash for ExprUdf {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.key.hash(state);
+        self.key().hash(state);
         self.predicate.hash(state);
         self.place.hash(state);
     }
@@ -130,7 +131,11 @@ impl ExprUdf {
         let volatility = if expr.deterministic() { Volatility::Immutable } else { Volatility::Volatile };
         let signature =
             if arguments == 0 { Signature::nullary(volatility) } else { Signature::user_defined(volatility) };
-        ExprUdf { key: expr.key(), expr, predicate, place: 0, faster: OnceLock::new(), signature, context }
+        ExprUdf { expr, predicate, place: 0, faster: OnceLock::new(), key: OnceLock::new(), signature, context }
+    }
+
+    fn key(&self) -> &str {
+        self.key.get_or_init(|| self.expr.key())
     }
 
     /// The function and its arguments, where an expression is a call of ours.
@@ -155,7 +160,7 @@ impl ScalarUDFImpl for ExprUdf {
     }
     fn schema_name(&self, args: &[DfExpr]) -> DfResult<String> {
         let names: Vec<String> = args.iter().map(|a| a.schema_name().to_string()).collect();
-        Ok(format!("{}{}[{}]", if self.predicate { "?" } else { "" }, self.key, names.join(",")))
+        Ok(format!("{}{}[{}]", if self.predicate { "?" } else { "" }, self.key(), names.join(",")))
     }
     fn signature(&self) -> &Signature {
         &self.signature
