@@ -92,6 +92,6 @@ pub(super) fn is_closed(plan: &Plan) -> bool {
         Plan::Scan(_) | Plan::System(_) => false,
         // Joins get columns for what is NULL without a partner.
         Plan::Join { .. } => false,
-        other => other.inputs().into_iter().all(is_closed),
+        other => other.inputs().all(is_closed),
     }
 }

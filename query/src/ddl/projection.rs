@@ -99,7 +99,7 @@ fn check_order(env: &Arc<QueryEnv>, t: &TableSchema, p: &ast::ProjectionDef) -> 
 }
 
 fn aggregation(plan: &Plan) -> Option<&Plan> {
-    if matches!(plan, Plan::Aggregate { .. }) { Some(plan) } else { plan.inputs().into_iter().find_map(aggregation) }
+    if matches!(plan, Plan::Aggregate { .. }) { Some(plan) } else { plan.inputs().find_map(aggregation) }
 }
 
 /// `MODIFY PROJECTION`: it is said again, with other settings.

@@ -58,7 +58,7 @@ fn has_limit(plan: &Plan) -> bool {
     match plan {
         Plan::Limit { fetch: Some(_), .. } | Plan::Cut { ends: Some(_), .. } => true,
         Plan::Cut { cut, .. } if !matches!(cut.ahead(), Some((_, None))) => true,
-        other => other.inputs().into_iter().any(has_limit),
+        other => other.inputs().any(has_limit),
     }
 }
 

@@ -41,7 +41,7 @@ impl WholeBatches {
     pub(super) fn are_needed(plan: &Plan) -> bool {
         let searches = |(_, call): &(Col, AggCall)| call.resolved.block_search().is_some();
         matches!(plan, Plan::Aggregate { keys, aggs, .. } if keys.is_empty() && aggs.iter().any(searches))
-            || plan.inputs().into_iter().any(WholeBatches::are_needed)
+            || plan.inputs().any(WholeBatches::are_needed)
     }
 
     pub(super) fn are_kept(context: &TaskContext) -> bool {

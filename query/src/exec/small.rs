@@ -39,6 +39,6 @@ pub(super) fn read(env: &QueryEnv, plan: &Plan, limited: bool) -> Option<u64> {
             env.shared.snapshots.totals(env.session.tenant.tenant, table).map(|(rows, _)| rows)
         }
         Plan::Limit { input, fetch, .. } => read(env, input, limited).or(fetch.filter(|_| limited).map(|n| n as u64)),
-        other => other.inputs().into_iter().try_fold(0u64, |sum, input| sum.checked_add(read(env, input, limited)?)),
+        other => other.inputs().try_fold(0u64, |sum, input| sum.checked_add(read(env, input, limited)?)),
     }
 }

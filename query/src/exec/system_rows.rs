@@ -54,7 +54,7 @@ pub(super) fn make(env: &QueryEnv, plan: &mut Plan) -> Result<()> {
 }
 
 fn has_any(plan: &Plan) -> bool {
-    matches!(plan, Plan::System(_)) || plan.inputs().into_iter().any(has_any)
+    matches!(plan, Plan::System(_)) || plan.inputs().any(has_any)
 }
 
 /// `above`: conditions without which no row of the plan comes to anything.

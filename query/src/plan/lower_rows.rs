@@ -145,7 +145,7 @@ impl Lower<'_> {
         (sets, totals): (bool, bool),
     ) -> Result<LogicalPlan> {
         fn joins(plan: &Plan) -> bool {
-            matches!(plan, Plan::Join { .. }) || plan.inputs().into_iter().any(joins)
+            matches!(plan, Plan::Join { .. }) || plan.inputs().any(joins)
         }
         let plain = grouped_by(keys, totals);
         let types = plain.iter().map(|(c, own)| match *own {
@@ -345,5 +345,5 @@ impl RowInput {
 
 /// Whether totals are made of its rows, or of those below it.
 fn has_totals(plan: &Plan) -> bool {
-    matches!(plan, Plan::Totals { .. }) || plan.inputs().into_iter().any(has_totals)
+    matches!(plan, Plan::Totals { .. }) || plan.inputs().any(has_totals)
 }

@@ -518,7 +518,7 @@ impl Plan {
             }
             _ => Width::Plain,
         };
-        self.inputs().into_iter().map(Plan::width).fold(own, Width::max)
+        self.inputs().map(Plan::width).fold(own, Width::max)
     }
     /// Whether its rows are made of those of an ORDER BY … LIMIT, and come in their order.
     fn is_of_first_rows(&self) -> bool {
@@ -557,7 +557,7 @@ impl Plan {
                 }
                 Plan::Fold { input, .. } => below(input, Order::Free).max(Order::Kept),
                 Plan::Join { kind: Join::Match { pick: Pick::Same, .. }, .. } => Order::Alone,
-                other => other.inputs().into_iter().map(|i| below(i, Order::Alone)).max().unwrap_or(Order::Free),
+                other => other.inputs().map(|i| below(i, Order::Alone)).max().unwrap_or(Order::Free),
             }
         }
         below(self, Order::Free)

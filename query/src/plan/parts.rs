@@ -5,15 +5,15 @@ use crate::expr::Expr;
 
 impl Plan {
     /// The operators that it reads.
-    pub fn inputs(&self) -> Vec<&Plan> {
-        match self {
+    pub fn inputs(&self) -> impl Iterator<Item = &Plan> {
+        let (first, second): (&[Plan], Option<&Plan>) = match self {
             Plan::One
             | Plan::Numbers { .. }
             | Plan::Random { .. }
             | Plan::Values { .. }
             | Plan::Batches { .. }
             | Plan::System(_)
-            | Plan::Scan(_) => Vec::new(),
+            | Plan::Scan(_) => (&[][..], None),
             Plan::Project { input, .. }
             | Plan::Totals { input, .. }
             | Plan::Limit { input, .. }
@@ -27,10 +27,13 @@ impl Plan {
             | Plan::Window { input, .. }
             | Plan::LimitBy { input, .. }
             | Plan::Sort { input, .. }
-            | Plan::Distinct { input } => vec![input],
-            Plan::SetOperation { left, right, .. } | Plan::Join { left, right, .. } => vec![left, right],
-            Plan::Union { inputs, .. } => inputs.iter().collect(),
-        }
+            | Plan::Distinct { input } => (std::slice::from_ref(&**input), None),
+            Plan::SetOperation { left, right, .. } | Plan::Join { left, right, .. } => {
+                (std::slice::from_ref(&**left), Some(&**right))
+            }
+            Plan::Union { inputs, .. } => (inputs.as_slice(), None),
+        };
+        first.iter().chain(second)
     }
 
     /// Whether its rows have all these columns.
@@ -56,7 +59,7 @@ impl Plan {
 
     /// Whether this operator, or one below it, is such a one.
     pub fn any(&self, is: fn(&Plan) -> bool) -> bool {
-        is(self) || self.inputs().into_iter().any(|input| input.any(is))
+        is(self) || self.inputs().any(|input| input.any(is))
     }
 
     /// Whether an expression of this operator, or of one below it, is such a one.
@@ -82,7 +85,7 @@ impl Plan {
             // What a fill reads are columns of the list.
             _ => false,
         };
-        own || self.inputs().into_iter().any(|input| input.any_expr(is))
+        own || self.inputs().any(|input| input.any_expr(is))
     }
 
     /// Lets `change` have the expressions that [`Plan::any_expr`] looks at.

@@ -203,7 +203,7 @@ fn list_tables(plan: &Plan, found: &mut Estimates) {
                 found.insert((table.database.to_string(), table.name.to_string()), [0; 3]);
             }
         }
-        _ => plan.inputs().into_iter().for_each(|input| list_tables(input, found)),
+        _ => plan.inputs().for_each(|input| list_tables(input, found)),
     }
 }
 
