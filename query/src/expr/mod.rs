@@ -154,13 +154,11 @@ impl Expr {
     }
     /// The columns it reads, each once, ascending.
     pub fn columns(&self) -> Vec<usize> {
-        let mut out = std::collections::BTreeSet::new();
-        self.visit(&mut |e| {
-            if let ExprKind::Column(i) = e.kind {
-                out.insert(i);
-            }
-        });
-        out.into_iter().collect()
+        let mut out = Vec::new();
+        self.visit(&mut |e| out.extend(e.as_column()));
+        out.sort_unstable();
+        out.dedup();
+        out
     }
     /// Whether it reads parameters of lambdas around it, `inside` of which do not count.
     pub fn reads_parameters(&self, inside: usize) -> bool {
