@@ -16,8 +16,15 @@ const MOST_BRANCHES: usize = 3;
 const MOST_NODES: usize = 200;
 
 impl Plan {
-    /// From the top down, so that a value goes to the last operator that it can reach.
+    /// Only what a list computes, and may fail at, is moved.
     pub fn compute_late(&mut self) {
+        if self.any(|own| matches!(own, Plan::Project { exprs, .. } if exprs.iter().any(|(_, e)| may_fail(e)))) {
+            self.move_up();
+        }
+    }
+
+    /// From the top down, so that a value goes to the last operator that it can reach.
+    fn move_up(&mut self) {
         let list = |columns: Vec<Col>, values: &HashMap<ColId, Expr>| -> Vec<(Col, Expr)> {
             columns.into_iter().map(|c| (c.clone(), with_values(&c.expr(), values))).collect()
         };
@@ -38,7 +45,7 @@ impl Plan {
             }
             _ => None,
         };
-        self.parts_mut().1.into_iter().for_each(Plan::compute_late);
+        self.parts_mut().1.into_iter().for_each(Plan::move_up);
         if let Some(exprs) = own {
             *self = Plan::Project { input: std::mem::replace(self, Plan::One).into(), exprs };
         }
