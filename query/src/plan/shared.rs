@@ -165,6 +165,9 @@ impl Lower<'_> {
         mut rows: LogicalPlan,
         exprs: Vec<&'e Expr>,
     ) -> Result<(LogicalPlan, Vec<Cow<'e, Expr>>)> {
+        if exprs.iter().all(|e| e.children().is_empty()) {
+            return Ok((rows, exprs.into_iter().map(Cow::Borrowed).collect()));
+        }
         let (mut graph, mut roots) = (Graph::default(), Vec::with_capacity(exprs.len()));
         for e in &exprs {
             self.env.cancel.check()?;
