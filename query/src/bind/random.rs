@@ -26,6 +26,9 @@ impl Binder<'_> {
 
     /// The plan with what a condition asks of chance or of the rows around: the same calls mean the same values in the clauses behind it.
     pub(super) fn before_filter(&self, plan: Plan, condition: &mut Expr, s: &mut Scope<'_>) -> Plan {
+        if condition.deterministic() {
+            return plan;
+        }
         let mut found = Vec::new();
         *condition = self.computed_first(condition, false, &|_| false, &mut found);
         if found.is_empty() {
