@@ -64,11 +64,13 @@ impl Binder<'_> {
                 fills.push((flat.len(), *item));
             }
             let column = key.expr.call("__collated").and_then(<[Expr]>::first).unwrap_or(&key.expr);
-            if let Some(id) = known.get(&column.key()).filter(|_| !clauses.fills.is_empty()) {
+            if !clauses.fills.is_empty()
+                && let Some(id) = known.get(&column.key())
+            {
                 if fills.is_empty() { &mut written.before } else { &mut written.others }.push(*id);
             }
             // DISTINCT knows a tuple of the list as a whole.
-            let listed = known.get(&key.expr.key()).filter(|_| distinct);
+            let listed = if distinct { known.get(&key.expr.key()) } else { None };
             let expr = listed.map(|id| Expr::column(*id, key.expr.ty.clone())).unwrap_or(key.expr);
             sort_keys(expr, key.descending, key.nulls_first, &mut flat, self)?;
         }
