@@ -115,9 +115,11 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
         Ok(Transformed::no(node))
     })
     .data()
-    .and_then(|plan| plan.transform_up(|node| blocks::where_needed(node, env)).data())
-    // Afterwards: a sort for a LIMIT looks through joins for its scan, and would find none below this operator.
-    .and_then(|plan| plan.transform_up(|node| WideJoinExec::of(node, &env.memory)).data())
+    // Afterwards: a sort for a LIMIT looks through joins for its scan, and would find none below these operators.
+    .and_then(|plan| {
+        let both = |node| blocks::where_needed(node, env)?.transform_data(|node| WideJoinExec::of(node, &env.memory));
+        plan.transform_up(both).data()
+    })
     .map_err(from_df)
 }
 
