@@ -71,9 +71,12 @@ impl Merged {
     /// None where rows stay as they come. The request gets the columns of the key.
     pub fn of(env: &QueryEnv, table: &Arc<TableSchema>, request: &mut ScanRequest) -> Option<Merged> {
         let merged = env.shared.mutations.merged_rows(env.session.tenant.tenant, table.id);
-        let total = total(env, table);
         let is_sorted = table.fold.is_some() || merged > 0 && part_order::is_small(table, 1);
-        if !is_sorted || total > MOST || request.columns.is_empty() {
+        if !is_sorted || request.columns.is_empty() {
+            return None;
+        }
+        let total = total(env, table);
+        if total > MOST {
             return None;
         }
         let parts = env.shared.parts.of(env.session.tenant.tenant, table.id, total).unwrap_or_default();
