@@ -1,7 +1,7 @@
 //! All aggregate aggregates by name, without their combinators.
 
 use super::Aggregate;
-use std::collections::HashMap;
+use hashbrown::HashMap;
 use std::sync::OnceLock;
 
 /// The families' tables; each file of `agg/` adds its own here.

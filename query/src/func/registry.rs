@@ -1,7 +1,7 @@
 //! All scalar functions by name.
 
 use super::Function;
-use std::collections::HashMap;
+use hashbrown::HashMap;
 use std::sync::OnceLock;
 
 /// The families' tables; each file of `func/` adds its own here.
