@@ -485,6 +485,7 @@ impl Source {
     }
 }
 
+#[derive(Clone)]
 pub(crate) struct SourceColumn {
     pub name: Arc<str>,
     pub ty: Type,

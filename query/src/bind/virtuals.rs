@@ -12,7 +12,7 @@ use olly_types::text::quote;
 use olly_types::{Code, ColumnId, Error, Result, Type};
 use std::cmp::Ordering;
 use std::rc::Rc;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 /// The names of all.
 pub(super) const NAMES: &[&str] = &[
@@ -52,11 +52,10 @@ pub(crate) fn is_virtual(name: &str) -> bool {
 
 /// What is in no catalog with the `_table` and `_database` that ClickHouse has for it.
 pub(super) fn with_origin(mut source: Source, database: &str, table: &str) -> Source {
-    for (name, text) in [("_table", table), ("_database", database)] {
+    for (name, value) in [("_table", table), ("_database", database)] {
         source.columns.retain(|c| c.asterisk || *c.name != *name);
         if source.columns.iter().all(|c| *c.name != *name) {
-            let (ty, target) = (Type::low_cardinality(Type::String), Target::Alias(quote(text).into()));
-            source.columns.push(SourceColumn { name: name.into(), ty, target, asterisk: false });
+            source.columns.push(unlisted(name, label(), text(&quote(value))));
         }
     }
     source
@@ -72,6 +71,36 @@ pub(super) fn is_internal(name: &str) -> bool {
     name == NUMBER || name == ARRIVAL
 }
 
+/// Those that are the same in every MergeTree. Each query has them, and hardly any names one.
+static CONSTANTS: LazyLock<[SourceColumn; 4]> = LazyLock::new(|| {
+    [
+        unlisted(SAMPLE_FACTOR, Type::Float64, text("1")),
+        unlisted("_row_exists", Type::UInt8, text("1")),
+        unlisted("_disk_name", label(), text("'default'")),
+        unlisted("_part_uuid", Type::Uuid, text("'00000000-0000-0000-0000-000000000000'")),
+    ]
+});
+
+/// Likewise those of rows that are read from the store as they are.
+static OF_SCANS: LazyLock<Vec<SourceColumn>> = LazyLock::new(|| {
+    let of_parts = OF_PARTS
+        .iter()
+        .map(|(name, ty)| unlisted(name, if *name == "_part" { label() } else { ty.clone() }, Target::OfPart));
+    of_parts.chain([unlisted(NUMBER, Type::UInt64, Target::Number)]).collect()
+});
+
+fn unlisted(name: &str, ty: Type, target: Target) -> SourceColumn {
+    SourceColumn { name: name.into(), ty, target, asterisk: false }
+}
+
+fn label() -> Type {
+    Type::low_cardinality(Type::String)
+}
+
+fn text(expression: &str) -> Target {
+    Target::Alias(expression.into())
+}
+
 /// A column or an expression of a partition key.
 pub(crate) struct KeyPart {
     text: String,
@@ -83,37 +112,25 @@ pub(crate) struct KeyPart {
 impl Binder<'_> {
     /// The virtual columns of a table, each as an expression over its own. `scanned`: its rows are read from the store as they are.
     pub(super) fn virtual_columns(&self, schema: &TableSchema, scanned: bool) -> Vec<SourceColumn> {
-        let label = Type::low_cardinality(Type::String);
-        let text = |text: &str| Target::Alias(text.into());
-        let mut all = vec![
-            ("_table", label.clone(), text(&quote(&schema.name))),
-            ("_database", label.clone(), text(&quote(&schema.database))),
-        ];
+        let mut all = Vec::with_capacity(NAMES.len() + OF_SCANS.len() + 1);
+        all.push(unlisted("_table", label(), text(&quote(&schema.name))));
+        all.push(unlisted("_database", label(), text(&quote(&schema.database))));
         if schema.engine.is_merge_tree() {
-            all.push((SAMPLE_FACTOR, Type::Float64, text("1")));
-            all.push(("_row_exists", Type::UInt8, text("1")));
-            all.push(("_disk_name", label.clone(), text("'default'")));
-            if !schema.is_on("assign_part_uuids") {
-                all.push(("_part_uuid", Type::Uuid, text("'00000000-0000-0000-0000-000000000000'")));
-            }
+            let has_uuids = schema.is_on("assign_part_uuids");
+            all.extend(CONSTANTS.iter().filter(|c| !has_uuids || &*c.name != "_part_uuid").cloned());
             let key = partition(schema);
             if let Some(key) = &key {
                 let ty = Type::tuple(key.iter().map(|part| part.ty.clone()));
-                all.push(("_partition_value", ty, Target::PartitionOf(Arc::clone(key))));
+                all.push(unlisted("_partition_value", ty, Target::PartitionOf(Arc::clone(key))));
             }
-            all.push(("_partition_id", label.clone(), key.map_or_else(|| text("'all'"), Target::PartitionOf)));
+            all.push(unlisted("_partition_id", label(), key.map_or_else(|| text("'all'"), Target::PartitionOf)));
         }
         if schema.engine.is_merge_tree() && scanned {
-            for (name, ty) in OF_PARTS {
-                all.push((*name, if *name == "_part" { label.clone() } else { ty.clone() }, Target::OfPart));
-            }
-            all.push((NUMBER, Type::UInt64, Target::Number));
-            all.extend(schema.arrival().map(|id| (ARRIVAL, Type::UInt64, Target::Stored(id))));
+            all.extend(OF_SCANS.iter().cloned());
+            all.extend(schema.arrival().map(|id| unlisted(ARRIVAL, Type::UInt64, Target::Stored(id))));
         }
-        all.retain(|(name, ..)| !schema.columns.iter().any(|own| *own.name == **name));
-        all.into_iter()
-            .map(|(name, ty, target)| SourceColumn { name: name.into(), ty, target, asterisk: false })
-            .collect()
+        all.retain(|c| !schema.columns.iter().any(|own| own.name == c.name));
+        all
     }
 
     /// Whether a column is one of these, and not one that its table declares under such a name.
