@@ -219,9 +219,36 @@ mod tests {
     use super::*;
     use crate::func::{EvalContext, re2};
     use olly_types::Code;
+    use proptest::prelude::*;
+    use proptest::sample::select;
 
     fn compiled(pattern: &str) -> Regex {
         Regex::new(&re2::to_regex(pattern).unwrap(), Reading { dot_is_all: true, ..Reading::default() }).unwrap()
+    }
+
+    fn assert_both_ways_find_what_the_library_finds(pattern: &str, texts: &[&[u8]]) {
+        let read = re2::to_regex(pattern).unwrap();
+        let library = regex::bytes::RegexBuilder::new(&read).dot_matches_new_line(true).build().unwrap();
+        let syntax = syntax::Config::new().utf8(false).dot_matches_new_line(true);
+        let stepped = Some(Box::new(Stepped::new(&read, syntax, 0)));
+        let wide = Regex { width: UNWATCHED, stepped, ..compiled(pattern) };
+        for (regex, text) in [&compiled(pattern), &wide].into_iter().flat_map(|r| texts.iter().map(move |t| (r, *t))) {
+            assert_eq!(regex.is_match(text).unwrap(), library.is_match(text), "{pattern} in {text:?}");
+            let mut groups = regex.groups();
+            for from in 0..=text.len() {
+                let what = format!("{pattern} in {text:?} from {from}, width {}", regex.width);
+                let wanted = library.captures_at(text, from);
+                let place = |group: usize| wanted.as_ref().and_then(|all| all.get(group)).map(|m| m.range());
+                assert_eq!(regex.find_at(text, from).unwrap(), place(0), "{what}");
+                assert_eq!(regex.captures_at(&mut groups, text, from).unwrap(), place(0), "{what}");
+                assert!((0..4).all(|group| groups.get(group) == place(group)), "{what}");
+                // As where the automata give up.
+                let input = Input::new(text).span(from..text.len());
+                let found = wide.stepped.as_ref().unwrap().groups(&input, groups.0.slots_mut()).unwrap();
+                groups.0.set_pattern(found.then_some(PatternID::ZERO));
+                assert!((0..4).all(|group| groups.get(group) == place(group)), "{what}");
+            }
+        }
     }
 
     #[test]
@@ -230,29 +257,25 @@ mod tests {
             (?i)(É|k)+ [^a]{2} (.*?)(b+) ab|a|abc (a){0}(b) took\s(\d+) $ (?:^|,)([^,]*)";
         let texts: [&[u8]; 8] =
             [b"", b"aaa", b"abcd abc", b"ba\nab\n", "é=5 Éék=123".as_bytes(), b"\xffa\xc3b", b"took 12,,x", b"bbaabc"];
-        for pattern in patterns.split_whitespace() {
-            let read = re2::to_regex(pattern).unwrap();
-            let library = regex::bytes::RegexBuilder::new(&read).dot_matches_new_line(true).build().unwrap();
-            let syntax = syntax::Config::new().utf8(false).dot_matches_new_line(true);
-            let stepped = Some(Box::new(Stepped::new(&read, syntax, 0)));
-            let wide = Regex { width: UNWATCHED, stepped, ..compiled(pattern) };
-            for (regex, text) in [&compiled(pattern), &wide].into_iter().flat_map(|r| texts.map(|text| (r, text))) {
-                assert_eq!(regex.is_match(text).unwrap(), library.is_match(text), "{pattern} in {text:?}");
-                let mut groups = regex.groups();
-                for from in 0..=text.len() {
-                    let what = format!("{pattern} in {text:?} from {from}, width {}", regex.width);
-                    let wanted = library.captures_at(text, from);
-                    let place = |group: usize| wanted.as_ref().and_then(|all| all.get(group)).map(|m| m.range());
-                    assert_eq!(regex.find_at(text, from).unwrap(), place(0), "{what}");
-                    assert_eq!(regex.captures_at(&mut groups, text, from).unwrap(), place(0), "{what}");
-                    assert!((0..4).all(|group| groups.get(group) == place(group)), "{what}");
-                    // As where the automata give up.
-                    let input = Input::new(text).span(from..text.len());
-                    let found = wide.stepped.as_ref().unwrap().groups(&input, groups.0.slots_mut()).unwrap();
-                    groups.0.set_pattern(found.then_some(PatternID::ZERO));
-                    assert!((0..4).all(|group| groups.get(group) == place(group)), "{what}");
-                }
-            }
+        patterns.split_whitespace().for_each(|pattern| assert_both_ways_find_what_the_library_finds(pattern, &texts));
+    }
+
+    fn random_pattern() -> impl Strategy<Value = String> {
+        let atoms = &["a", "b", "ab", "é", ".", "[^a]", r"\w", " ", "", "^", "$", r"\b", "(?m:^)", "(?m:$)"][..];
+        let times = &["*", "+", "?", "*?", "+?", "??", "{2}", "{0,2}", "{1,}?"][..];
+        select(atoms).prop_map(String::from).prop_recursive(4, 12, 2, move |part| {
+            prop_oneof![
+                (part.clone(), part.clone()).prop_map(|(a, b)| a + &b),
+                (part.clone(), part.clone()).prop_map(|(a, b)| format!("({a}|{b})")),
+                (part, select(times)).prop_map(|(a, times)| format!("({a}){times}")),
+            ]
+        })
+    }
+
+    proptest! {
+        #[test]
+        fn so_they_do_for_random_patterns(pattern in random_pattern(), text in "[abé \n]{0,8}") {
+            assert_both_ways_find_what_the_library_finds(&pattern, &[text.as_bytes()]);
         }
     }
 
