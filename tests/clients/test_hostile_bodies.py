@@ -263,6 +263,15 @@ def test_a_small_body_keeps_within_memory(shared, name):
     assert shared.peak_mib() <= PEAK_MIB
 
 
+def test_a_long_array_in_the_key_is_routed_within_memory(shared):
+    """Smaller blocks go to one group. The row is found too large only once it has its group."""
+    shared.query("CREATE OR REPLACE TABLE keyed (a Array(UInt8)) ENGINE = MergeTree ORDER BY a")
+    items = pa.array(numpy.zeros(20_000_000, "u1"))
+    body = ipc(pa.ListArray.from_arrays([0] * 70_000 + [len(items)], items))
+    assert ending(shared, "INSERT INTO keyed FORMAT ArrowStream", body) in {TOO_LARGE, NO_MEMORY}
+    assert shared.peak_mib() <= PEAK_MIB
+
+
 WIDE = "Array(Tuple(x Nullable(FixedString(50000)), y Nullable(FixedString(50000))))"
 PAIR = {"type": "record", "name": "p", "fields": [{"name": name, "type": ["null", "bytes"]} for name in "xy"]}
 # format: one row of so many elements, each of which becomes 100 KB

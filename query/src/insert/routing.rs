@@ -5,9 +5,10 @@
 
 use crate::exec::QueryEnv;
 use crate::expr::metered::value_at;
+use crate::state::{kind, put_value};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, DictionaryArray};
 use arrow::datatypes::{DataType, Float32Type, Float64Type, UInt32Type};
-use olly_types::hash::content_hash;
+use olly_types::hash::{ContentHasher, content_hash};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, ColumnId, Error, GroupId, Result, TenantId, Type, Value, route};
 use std::collections::BTreeMap;
@@ -108,13 +109,15 @@ fn content_hashes(array: &ArrayRef, ty: &Type) -> Result<Vec<u128>> {
             let canonical = |f: f64| if f.is_nan() { f64::NAN } else { f + 0.0 };
             a.values().iter().map(|f| content_hash(&canonical(*f).to_le_bytes())).collect()
         }
-        Type::Array(_) | Type::Tuple(_) | Type::Map(..) => rows
-            .map(|i| {
-                let mut bytes = Vec::new();
-                nested(&value_at(array, i, ty)?, &mut bytes);
-                Ok(content_hash(&bytes))
+        Type::Array(_) | Type::Tuple(_) | Type::Map(..) => {
+            let mut bytes = Vec::new();
+            rows.map(|i| {
+                let mut hasher = ContentHasher::default();
+                nested(array, i, ty, &mut bytes, &mut hasher)?;
+                Ok(hasher.finish())
             })
-            .collect::<Result<_>>()?,
+            .collect::<Result<_>>()?
+        }
         _ => {
             let data = array.to_data();
             let width = match array.data_type() {
@@ -158,26 +161,77 @@ impl<'a> Texts<'a> {
     }
 }
 
-/// Canonical bytes of a value in a value: kind and length before what they count.
-fn nested(value: &Value, out: &mut Vec<u8>) {
-    match value {
-        Value::Float(f) => {
-            let f = if f.is_nan() { f64::NAN } else { f + 0.0 };
-            crate::state::put_value(out, &Value::Float(f));
-        }
-        Value::Array(items) | Value::Tuple(items) => {
-            out.push(6);
-            crate::state::put_u64(out, items.len() as u64);
-            items.iter().for_each(|v| nested(v, out));
-        }
-        Value::Map(pairs) => {
-            out.push(8);
-            crate::state::put_u64(out, pairs.len() as u64);
-            for (k, v) in pairs.iter() {
-                nested(k, out);
-                nested(v, out);
+/// Hashes the canonical bytes of a value in a value: kind and length before what they count. Items become values one at a time, and
+/// then `bytes`: all at once they would take 32 bytes each.
+fn nested(array: &ArrayRef, row: usize, ty: &Type, bytes: &mut Vec<u8>, hasher: &mut ContentHasher) -> Result<()> {
+    let bad = || shape(array, ty);
+    let places = |offsets: &[i32]| Some(*offsets.get(row)? as usize..*offsets.get(row + 1)? as usize);
+    let begin = |hasher: &mut ContentHasher, first: u8, length: usize| {
+        hasher.update(&[first]);
+        hasher.update(&(length as u64).to_le_bytes());
+    };
+    match ty.carried() {
+        _ if array.is_null(row) => hasher.update(&[kind::NULL]),
+        Type::Nullable(inner) => nested(array, row, inner, bytes, hasher)?,
+        Type::Array(item) => {
+            let list = array.as_list_opt::<i32>().ok_or_else(bad)?;
+            let items = places(list.value_offsets()).ok_or_else(bad)?;
+            begin(hasher, kind::ARRAY, items.len());
+            for at in items {
+                nested(list.values(), at, item, bytes, hasher)?;
             }
         }
-        other => crate::state::put_value(out, other),
+        Type::Tuple(elements) => {
+            let tuple = array.as_struct_opt().ok_or_else(bad)?;
+            begin(hasher, kind::ARRAY, elements.len());
+            for ((_, element), part) in elements.iter().zip(tuple.columns()) {
+                nested(part, row, element, bytes, hasher)?;
+            }
+        }
+        Type::Map(key, item) => {
+            let map = array.as_map_opt().ok_or_else(bad)?;
+            let pairs = places(map.value_offsets()).ok_or_else(bad)?;
+            begin(hasher, kind::MAP, pairs.len());
+            for at in pairs {
+                nested(map.keys(), at, key, bytes, hasher)?;
+                nested(map.values(), at, item, bytes, hasher)?;
+            }
+        }
+        _ => {
+            let value = match value_at(array, row, ty)? {
+                Value::Float(f) => Value::Float(if f.is_nan() { f64::NAN } else { f + 0.0 }),
+                other => other,
+            };
+            bytes.clear();
+            put_value(bytes, &value);
+            hasher.update(bytes);
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Stored rows lie in the groups that these bytes chose: a retry and a later row of their key must go there too.
+    #[test]
+    fn values_in_values_keep_their_canonical_bytes() {
+        let ty = Type::parse_stored("Array(Tuple(Nullable(Float64), Map(LowCardinality(String), Int8)))").unwrap();
+        let item = |first: Value| {
+            let map = Value::Map(vec![(Value::bytes(b"k".as_slice()), Value::Int(-1))].into());
+            Value::Tuple(vec![first, map].into())
+        };
+        let head = |first: u8, number: u64| [[first].as_slice(), number.to_le_bytes().as_slice()].concat();
+        let map = [head(8, 1), head(4, 1), b"k".to_vec(), head(2, u64::MAX)].concat();
+        // Up to 240 bytes, and beyond, XXH3 goes different ways.
+        for pairs in [0, 1, 100] {
+            let items = (0..pairs).flat_map(|_| [item(Value::Null), item(Value::Float(-0.0))]);
+            let rows = [Value::Array(vec![item(Value::Float(1.0))].into()), Value::Array(items.collect())];
+            let array = olly_types::value::array_of(&rows, &ty).unwrap();
+            let pair = [head(6, 2), vec![0], map.clone(), head(6, 2), head(3, 0), map.clone()].concat();
+            let wanted = [head(6, 2 * pairs as u64), pair.repeat(pairs)].concat();
+            assert_eq!(content_hashes(&array.slice(1, 1), &ty).unwrap(), [content_hash(&wanted)], "{pairs}");
+        }
     }
 }
