@@ -39,7 +39,7 @@ impl Clock for FixedClock {
 #[async_trait]
 impl InsertPipeline for Store {
     async fn complete(&self, blocks: Vec<WriteBlock>, _: Derive) -> Result<Completed> {
-        Ok(Completed { blocks, violations: Vec::new() })
+        Ok(Completed { blocks, violations: Vec::new(), held: Vec::new() })
     }
 }
 

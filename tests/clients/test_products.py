@@ -1,8 +1,11 @@
 """Calls whose memory or time is the product of two inputs, each of which is small."""
+import time
+
 import pytest
 
 from lib.wait import until
 from test_long_texts import refused
+from test_otlp_http import logs, post
 from test_repeated_values import small  # noqa: F401
 
 
@@ -315,3 +318,37 @@ def test_many_conditions_keep_none_from_the_scan_that_guards_or_prunes(db):
          f"WHERE {differs('a', 1001)} AND toUInt16OrNull(s) > 0 AND toUInt16(s) > 5", 50),
     ]:
         assert db.one(sql, max_rows_to_read=50000) == wanted, sql[:80]
+
+
+def fan(server, n, source, target):
+    """So many views that each make 10 KB of a row."""
+    for i in range(n):
+        server.query(f"CREATE MATERIALIZED VIEW v{i} TO {target} AS SELECT {i} AS k, repeat(toString(length(Body) % 10), 10000) AS s FROM {source}")
+
+
+def test_views_end_once_they_have_made_more_than_an_entry_holds(small):
+    small.query("CREATE TABLE t (Body String) ENGINE = MergeTree ORDER BY ()")
+    small.query("CREATE TABLE wide (k UInt8, s String) ENGINE = MergeTree ORDER BY k")
+    fan(small, 70, "t", "wide")
+    refused(small, "INSERT INTO t SELECT '' FROM numbers(1000)", 396)
+    assert small.query("SELECT (SELECT count() FROM t), count() FROM wide") == "0\t0\n"
+
+
+@pytest.mark.parametrize("engine, rows", [("Null", 0), ("ReplacingMergeTree ORDER BY k", 20)])
+def test_rows_of_views_that_no_table_keeps_do_not_wait_for_the_others(small, engine, rows):
+    small.query("CREATE TABLE t (Body String) ENGINE = Null")
+    small.query(f"CREATE TABLE wide (k UInt8, s String) ENGINE = {engine}")
+    fan(small, 20, "t", "wide")
+    small.query("INSERT INTO t SELECT '' FROM numbers(1000)", max_memory_usage=150_000_000)
+    assert small.query("SELECT count() FROM wide") == f"{rows}\n"
+
+
+def test_rows_that_wait_for_their_views_are_held(small):
+    small.query("CREATE TABLE wide (k UInt8, s String) ENGINE = Null")
+    small.query("CREATE MATERIALIZED VIEW counts ENGINE = MergeTree ORDER BY () AS SELECT count() AS n FROM wide")
+    fan(small, 70, "otel_logs", "wide")
+    insert = "INSERT INTO otel_logs (Timestamp, Body) SELECT now(), '' FROM numbers({})"
+    refused(small, insert.format(1000))
+    assert post(small, "/v1/logs", logs("fan", *[time.time_ns()] * 1000).SerializeToString())[0] == 429
+    small.query(insert.format(10))
+    assert small.query("SELECT (SELECT count() FROM otel_logs), sum(n) FROM counts") == "10\t700\n"

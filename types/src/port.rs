@@ -2,7 +2,7 @@
 //! traits; `server` wires them together.
 
 use crate::batch::{Batch, value_bytes};
-use crate::budget::Budget;
+use crate::budget::{Budget, Reservation};
 use crate::catalog::{CatalogCommand, CatalogEffect, Database};
 use crate::command::{Move, Rewrite, Section, SourcePosition};
 use crate::error::{Error, Result};
@@ -123,6 +123,8 @@ pub enum Cause {
 pub struct Completed {
     pub blocks: Vec<WriteBlock>,
     pub violations: Vec<Violation>,
+    /// The memory of the rows that views have added: to be kept until the blocks are written.
+    pub held: Vec<Reservation>,
 }
 
 /// Makes the second section of a decoder's block from its first, whose columns begin with those that the decoder gave.

@@ -177,7 +177,7 @@ impl OtlpService {
                 .await
                 .map_err(|e| Failure::from(Error::new(Code::LogicalError, e.to_string())))??
         };
-        let Completed { blocks: writes, violations } =
+        let Completed { blocks: writes, violations, held: of_views } =
             self.inner.pipeline.complete(writes, otlp::trace_times_anew).await?;
         // Rows of that table are made of spans, and are no records of the sender.
         for violation in violations.into_iter().filter(|v| *v.table != *schema::TRACE_ID_TS.name) {
@@ -197,7 +197,7 @@ impl OtlpService {
         }
         self.inner.metrics.rows(signal, decoded.rows, &decoded.rejections, bytes, columns);
         self.inner.metrics.ended(signal, outcome);
-        drop(held);
+        drop((held, of_views));
         Ok(decoded)
     }
 }

@@ -16,6 +16,7 @@ mod otlp;
 pub(crate) mod part_order;
 mod partitions;
 mod routing;
+mod sections;
 mod statement;
 mod storable;
 mod structure;

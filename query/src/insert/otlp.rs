@@ -6,8 +6,9 @@
 use super::arrival;
 use super::complete::{BatchCompleter, Completer};
 use super::halves::{Sifted, sifted};
+use super::sections::weigh;
 use super::storable::Storable;
-use super::views::{Followers, Trials, are_followed, has_all_columns, weigh, with_rows_of_views};
+use super::views::{Followers, Trials, are_followed, has_all_columns, with_rows_of_views};
 use super::write::stored;
 use crate::ddl::{inputs_beside, key_reads, terms_of_ttl, ttl_may_fail, would_expire};
 use crate::engine::execute::server_env;
@@ -18,6 +19,7 @@ use arrow::array::BooleanArray;
 use arrow::buffer::BooleanBuffer;
 use async_trait::async_trait;
 use olly_types::batch::Batch;
+use olly_types::budget::Reservation;
 use olly_types::command::Section;
 use olly_types::port::{CatalogView, Cause, Completed, Derive, InsertPipeline, Violation, WriteBlock};
 use olly_types::schema::{ColumnDef, TableSchema};
@@ -40,7 +42,7 @@ pub fn completing() -> u64 {
 #[async_trait]
 impl InsertPipeline for Engine {
     async fn complete(&self, blocks: Vec<WriteBlock>, derive: Derive) -> Result<Completed> {
-        let done = Completed { blocks, violations: Vec::new() };
+        let done = Completed { blocks, violations: Vec::new(), held: Vec::new() };
         let Some(tenant) = done.blocks.first().map(|b| b.tenant) else { return Ok(done) };
         let shared = self.of(tenant);
         let mut sections = done.blocks.iter().flat_map(|b| &b.sections);
@@ -74,14 +76,15 @@ const ROWS_OF_A_TRY: u64 = 16_384;
 /// # Errors
 /// A view's, where it is no fault of single rows, or no row is left.
 fn followed(env: &Arc<QueryEnv>, done: Completed, derive: Derive) -> Result<Completed> {
-    let Completed { blocks: given, mut violations } = done;
+    let Completed { blocks: given, mut violations, mut held } = done;
     let (mut blocks, mut refusal, tries) = (Vec::with_capacity(given.len()), None, Cell::new(0));
     let trials = Trials::default();
     for mut block in given {
         while let Some(first) = block.sections.first() {
             let error = match with_views(&env.counted_apart(), block.clone(), &trials) {
-                Ok(whole) => {
+                Ok((whole, of_views)) => {
                     blocks.push(whole);
+                    held.push(of_views);
                     break;
                 }
                 Err(error) => error,
@@ -114,12 +117,12 @@ fn followed(env: &Arc<QueryEnv>, done: Completed, derive: Derive) -> Result<Comp
     }
     match refusal {
         Some(error) if blocks.is_empty() => Err(error),
-        _ => Ok(Completed { blocks, violations }),
+        _ => Ok(Completed { blocks, violations, held }),
     }
 }
 
-/// A block with the rows of its views.
-fn with_views(env: &Arc<QueryEnv>, mut block: WriteBlock, trials: &Trials) -> Result<WriteBlock> {
+/// A block with the rows of its views, and their memory.
+fn with_views(env: &Arc<QueryEnv>, mut block: WriteBlock, trials: &Trials) -> Result<(WriteBlock, Reservation)> {
     let answered = settle_trace_times(&*env.shared.catalog, &mut block);
     with_rows_of_views(env, block, &Followers::but_for(answered, trials))
 }
@@ -252,7 +255,7 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
         weigh(block)?;
     }
     blocks.retain(|b| !b.sections.is_empty());
-    Ok(Completed { blocks, violations })
+    Ok(Completed { blocks, violations, held: Vec::new() })
 }
 
 /// The columns that rows may be stored without: they are read as those from before the column are, with its default. Not the time by

@@ -6,19 +6,20 @@
 
 use super::complete::Completer;
 use super::otlp::{completes, is_of_definition, kept_for_later};
-use super::part_order::{is_small, sorted};
 use super::partitions::Touched;
+use super::sections::{Came, Sections};
 use super::storable::Storable;
 use super::write::stored;
 use crate::bind::{cast, query_of, unique_keys};
 use crate::engine::execute::with_binder;
 use crate::engine::{Block, Used};
 use crate::exec::{QueryEnv, TableRows, run};
-use crate::expr::{Expr, eval, internal, metered};
+use crate::expr::{Expr, eval};
 use crate::func::Column;
 use crate::sql::ast;
-use arrow::array::{ArrayRef, UInt32Array};
-use olly_types::batch::{Batch, BatchColumn, LEAST_ROW_WEIGHT, MOST_ROWS, to_carrier};
+use arrow::array::ArrayRef;
+use olly_types::batch::{Batch, to_carrier};
+use olly_types::budget::Reservation;
 use olly_types::command::Section;
 use olly_types::hash::hash64;
 use olly_types::port::{CatalogView, WriteBlock};
@@ -28,15 +29,6 @@ use parking_lot::Mutex;
 use std::collections::HashSet;
 use std::rc::Rc;
 use std::sync::Arc;
-
-/// A section's rows with the tables through which they came.
-#[derive(Clone)]
-struct Came {
-    section: Section,
-    from: Vec<TableId>,
-    /// Distributed and Buffer tables that they were given to: these have views of their own.
-    fronts: Vec<Arc<TableSchema>>,
-}
 
 /// The views and tables that a request of OTLP has tried without rows, each with the error that it was tried for. Once is enough: a
 /// trial reads all that a view joins.
@@ -61,6 +53,21 @@ impl Followers {
     /// For OTLP: whatever views there are when a block comes, but for these.
     pub(super) fn but_for(answered: Vec<TableId>, trials: &Trials) -> Followers {
         Followers { fronts: Vec::new(), began: None, answered, trials: Some(Arc::clone(trials)) }
+    }
+
+    /// The views that read these rows, each with the table that it follows. None do where their table is gone.
+    fn views_of(&self, catalog: &dyn CatalogView, came: &Came) -> Vec<(TableId, Arc<TableSchema>)> {
+        let Some(source) = catalog.table_by_id(came.section.table) else { return Vec::new() };
+        let of_table = |t: &Arc<TableSchema>| {
+            let id = t.id;
+            catalog.views_of(&t.database, &t.name).into_iter().map(move |view| (id, view))
+        };
+        let own = match self.began.as_ref().filter(|began| came.from.is_empty() && began.name != source.table_ref()) {
+            Some(began) => began.left(catalog),
+            None => catalog.views_of(&source.database, &source.name),
+        };
+        let own = own.into_iter().map(|view| (source.id, view));
+        came.fronts.iter().flat_map(of_table).chain(own).filter(|(_, view)| !self.answered.contains(&view.id)).collect()
     }
 
     /// Whether rows of OTLP have failed [by the definition](is_of_definition) of this view or table.
@@ -196,7 +203,7 @@ fn reached_from(env: &QueryEnv, table: &Arc<TableSchema>) -> Vec<Arc<TableSchema
     })
 }
 
-/// The blocks with the rows of all views that follow their tables, without those that no table keeps.
+/// The blocks with the rows of all views that follow their tables, without those that no table keeps. The caller holds their memory.
 pub(super) async fn with_views(
     env: &Arc<QueryEnv>,
     blocks: Vec<WriteBlock>,
@@ -208,40 +215,32 @@ pub(super) async fn with_views(
     let (runtime, env, followers) = (env.shared.runtime.clone(), Arc::clone(env), Arc::clone(followers));
     let work = move || blocks.into_iter().map(|b| with_rows_of_views(&env, b, &followers)).collect::<Result<Vec<_>>>();
     let done = runtime.spawn_blocking(work).await;
-    done.map_err(|e| Error::new(Code::LogicalError, format!("a view's thread failed: {e}")))?
+    let done = done.map_err(|e| Error::new(Code::LogicalError, format!("a view's thread failed: {e}")))??;
+    Ok(done.into_iter().map(|(block, _held)| block).collect())
 }
 
+/// The same of one block, and the memory of what views have added to it.
 pub(super) fn with_rows_of_views(
     env: &Arc<QueryEnv>,
     mut block: WriteBlock,
     followers: &Followers,
-) -> Result<WriteBlock> {
-    let Followers { fronts, began, answered, trials } = followers;
+) -> Result<(WriteBlock, Reservation)> {
+    let Followers { fronts, began, trials, .. } = followers;
     let catalog = Arc::clone(&env.shared.catalog);
-    let came = |section| Came { section, from: Vec::new(), fronts: fronts.clone() };
-    let mut all: Vec<Came> = std::mem::take(&mut block.sections).into_iter().map(came).collect();
+    let mut all = Sections::new(env);
+    for section in std::mem::take(&mut block.sections) {
+        all.add(Came { section, from: Vec::new(), fronts: fronts.clone() }, true)?;
+    }
     let ignores = env.settings.bool_or("materialized_views_ignore_errors", false)?;
     let dropped = ignores || env.settings.bool_or("ignore_materialized_views_with_dropped_target_table", false)?;
-    // A view that is dropped meanwhile, as after a POPULATE that has failed, takes its own rows away and no others.
     let is_gone = |table: TableId| catalog.table_by_id(table).is_none();
-    let mut at = 0;
-    while let Some(Came { section, from, fronts }) = all.get(at).cloned() {
-        at += 1;
-        let Some(source) = catalog.table_by_id(section.table) else { continue };
-        let of_table = |t: &Arc<TableSchema>| {
-            let id = t.id;
-            catalog.views_of(&t.database, &t.name).into_iter().map(move |view| (id, view))
-        };
-        let own = match began.as_ref().filter(|began| from.is_empty() && began.name != source.table_ref()) {
-            Some(began) => began.left(&*catalog),
-            None => catalog.views_of(&source.database, &source.name),
-        };
-        let own = own.into_iter().map(|view| (source.id, view));
-        let views: Vec<_> =
-            fronts.iter().flat_map(of_table).chain(own).filter(|(_, view)| !answered.contains(&view.id)).collect();
+    while let Some(came) = all.next_to_read()? {
+        let Some(source) = catalog.table_by_id(came.section.table) else { continue };
+        let views = followers.views_of(&*catalog, &came);
         if views.is_empty() {
             continue;
         }
+        let Came { section, from, .. } = came;
         let rows = match rows_of(env, &source, &section) {
             Err(e) if followers.is_fault_of(env, &source, &e, |trial| completes(trial, &source)) => {
                 return Err(kept_for_later(e, &source));
@@ -278,85 +277,24 @@ pub(super) fn with_rows_of_views(
                 |env: &Arc<QueryEnv>, rows: TableRows| section_of(env, &view, completing.clone(), &target, rows);
             let without_rows = |trial: &Arc<QueryEnv>| made_of(trial, none.clone()).map(drop);
             match made_of(env, read).map_err(told) {
-                Ok(made) => all.extend(made.map(|section| Came { section, from, fronts })),
+                Ok(None) => {}
+                Ok(Some(section)) => {
+                    let made = Came { section, from, fronts };
+                    let is_read = !followers.views_of(&*catalog, &made).is_empty();
+                    all.add(made, is_read)?;
+                }
                 Err(_) if ignores => env.cancel.check()?,
                 Err(e) if followers.is_fault_of(env, &view, &e, without_rows) => return Err(kept_for_later(e, &view)),
                 Err(e) => return Err(e),
             }
         }
     }
-    all.retain(|c| c.from.is_empty() || !is_gone(c.section.table));
-    let kept = |s: &Section| catalog.table_by_id(s.table).is_none_or(|t| t.engine != Storage::Null);
-    let sections = all.into_iter().map(|c| c.section).filter(kept).map(|s| as_part(env, s));
-    block.sections = in_pieces(env, sections.collect::<Result<_>>()?)?;
-    weigh(&mut block)?;
-    Ok(block)
-}
-
-/// The sections, with several in the place of one that has more rows than a batch of the log may have.
-fn in_pieces(env: &QueryEnv, sections: Vec<Section>) -> Result<Vec<Section>> {
-    let (mut out, mut flushed) = (Vec::with_capacity(sections.len()), env.memory.reserve(0)?);
-    for section in sections {
-        let all = section.batch.rows;
-        if all as u64 <= MOST_ROWS {
-            out.push(section);
-            continue;
-        }
-        // They are flushed together, and a flush asks nobody.
-        flushed.grow(all as u64 * LEAST_ROW_WEIGHT)?;
-        for at in (0..all).step_by(MOST_ROWS as usize) {
-            let rows = (all - at).min(MOST_ROWS as usize);
-            let picks = UInt32Array::from_iter_values((at..at + rows).map(|row| row as u32));
-            let mut columns = Vec::with_capacity(section.batch.columns.len());
-            for column in &section.batch.columns {
-                columns.push(BatchColumn {
-                    id: column.id,
-                    array: metered::take(&column.array, &picks).map_err(internal)?,
-                });
-            }
-            let batch = Batch { rows, columns };
-            out.push(Section { table: section.table, schema_version: section.schema_version, batch });
-        }
-    }
-    Ok(out)
-}
-
-/// Leaves out the sections without rows, and counts the bytes of a block that has changed.
-pub(super) fn weigh(block: &mut WriteBlock) -> Result<()> {
-    block.sections.retain(|s| s.batch.rows > 0);
-    block.bytes = block.sections.iter().map(|s| s.batch.memory_bytes()).sum();
-    // What a log entry may hold at most. To cut the block would change what views make of it, and the ids by which a retry is known.
-    if block.bytes > limits::REQUEST_BODY_BYTES {
-        let text = format!(
-            "views and defaults make {} bytes of one block of rows, {} are possible: insert fewer rows at once",
-            block.bytes,
-            limits::REQUEST_BODY_BYTES
-        );
-        return Err(Error::new(Code::TooManyRowsOrBytes, text));
-    }
-    Ok(())
+    all.put_into(block)
 }
 
 /// Whether a batch of this version of a table lacks none of its stored columns.
 pub(super) fn has_all_columns(table: &TableSchema, batch: &Batch) -> bool {
     table.stored_columns().count() == batch.columns.len()
-}
-
-/// The rows as a part of their table has them, folded and sorted, once all views have seen them as they came.
-fn as_part(env: &Arc<QueryEnv>, section: Section) -> Result<Section> {
-    // Beside an ALTER they stay as they are, which changes no answer.
-    let table = env.shared.catalog.table_by_id(section.table).filter(|t| t.version == section.schema_version);
-    // So do those of OTLP that lack a column which fails for them.
-    let is_sorted = |t: &TableSchema| is_small(t, section.batch.rows) && has_all_columns(t, &section.batch);
-    let Some(table) = table.filter(|t| t.fold.is_some() || is_sorted(t)) else { return Ok(section) };
-    let TableRows { mut columns, mut rows, .. } = rows_of(env, &table, &section)?;
-    if super::fold::wanted(env, &table, &columns)? {
-        (columns, rows) = super::fold::fold(env, &table, columns, rows)?;
-    }
-    if is_small(&table, rows) {
-        columns = sorted(&table, rows, columns)?;
-    }
-    Ok(Section { batch: stored(&table, rows, &columns)?, ..section })
 }
 
 /// The table that has the rows of another: itself, but for materialized views and Distributed tables.
@@ -452,7 +390,7 @@ fn follow(
 }
 
 /// All stored columns of a section, in carriers.
-fn rows_of(env: &Arc<QueryEnv>, source: &Arc<TableSchema>, section: &Section) -> Result<TableRows> {
+pub(super) fn rows_of(env: &Arc<QueryEnv>, source: &Arc<TableSchema>, section: &Section) -> Result<TableRows> {
     let mut columns: Vec<(ColumnId, ArrayRef)> = Vec::with_capacity(section.batch.columns.len());
     for c in &section.batch.columns {
         // One that was dropped a moment ago is not asked for.
