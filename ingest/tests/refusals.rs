@@ -4,8 +4,10 @@ use crate::listeners::{body_of, framed, gzip, kv, logs, post, record, send};
 use crate::support::{NOW, service, service_with};
 use axum::body::Body;
 use http::{Request, StatusCode};
+use olly_ingest::otlp::{DecodeError, Frame, Signal, decode_within};
 use olly_ingest::{Retention, ensure_schema};
-use olly_types::{Code, Error};
+use olly_types::budget::Budget;
+use olly_types::{Code, Error, TenantId};
 use opentelemetry_proto::tonic::collector::logs::v1::ExportLogsServiceResponse;
 use opentelemetry_proto::tonic::common::v1::{AnyValue, ArrayValue, any_value::Value as Any};
 use prost::Message;
@@ -45,7 +47,7 @@ async fn every_reason_is_counted_and_told() {
     }
     assert_eq!(store.rows("otel_logs").len(), 1);
     let counters = service.metrics();
-    let counters = counters.signal(olly_ingest::otlp::Signal::Logs);
+    let counters = counters.signal(Signal::Logs);
     assert_eq!(counters.accepted(), 1);
     assert_eq!(olly_ingest::otlp::Reason::ALL.iter().map(|r| counters.rejected(*r)).sum::<u64>(), 8);
 }
@@ -185,6 +187,32 @@ async fn memory_is_asked_for_before_it_is_used() {
     assert_eq!(parts.status, StatusCode::PAYLOAD_TOO_LARGE);
     let small = logs(vec![record("x")]).encode_to_vec();
     assert_eq!(send(&service.http_router(), post(PROTOBUF, small)).await.0.status, StatusCode::OK);
+}
+
+/// A record that is refused leaves no block, by which its memory would be counted.
+#[test]
+fn a_record_its_resource_and_its_scope_ask_for_memory_while_they_swell() {
+    let frame = Frame { tenant: TenantId(0), groups: 3, now: NOW, oldest: 0, newest: i64::MAX };
+    // Its text is six times as long: more than a row may have.
+    let values = vec![AnyValue { value: Some(Any::StringValue("\u{1}".repeat(3 << 20))) }];
+    let mut swelling = kv("k", "");
+    swelling.value = Some(AnyValue { value: Some(Any::ArrayValue(ArrayValue { values })) });
+    for place in ["record", "scope", "resource"] {
+        let mut request = logs(vec![record("x")]);
+        let resource = &mut request.resource_logs[0];
+        let attributes = match place {
+            "record" => &mut resource.scope_logs[0].log_records[0].attributes,
+            "scope" => &mut resource.scope_logs[0].scope.get_or_insert_default().attributes,
+            _ => &mut resource.resource.get_or_insert_default().attributes,
+        };
+        attributes.push(swelling.clone());
+        let (body, budget) = (request.encode_to_vec(), Budget::root(24 << 20));
+        let decode = || decode_within(Signal::Logs, &body, &frame, &mut budget.empty(), 0);
+        let others = budget.reserve(8 << 20).unwrap();
+        assert!(matches!(decode(), Err(DecodeError::Memory(e)) if e.requested <= e.limit), "{place}: it may come back");
+        drop(others);
+        assert_eq!((decode().unwrap().rejections.total(), budget.used()), (1, 0), "{place}");
+    }
 }
 
 #[tokio::test]

@@ -12,6 +12,7 @@ import pyarrow as pa
 import pytest
 from clickhouse_cityhash.cityhash import CityHash128
 
+from lib.holds import with_processors
 from lib.server import QueryError, Server
 from test_hostile import BUDGET_MIB, DEADLINE, GRACE, PEAK_MIB
 from test_hostile_bodies import NO_MEMORY, TAKEN, TOO_LARGE, varint
@@ -300,6 +301,22 @@ def test_a_small_otlp_request_keeps_within_memory(shared, name):
         answer = response.read()
     assert response.status == 413 if whole else response.status == 200 and b"1 rejected" in answer, (response.status, answer)
     assert shared.peak_mib() <= PEAK_MIB
+
+
+def test_requests_of_otlp_ask_for_memory_while_their_records_swell(own, tmp_path):
+    server = own("--memory", f"{BUDGET_MIB}MiB", env=with_processors(tmp_path, 16)).start()
+    # 15 MiB of a resource, and a record that is refused once it has become 16.
+    body = zstd(request(field(2, escaped(6, 3 * MIB)), escaped(1, 5 * MIB // 2)))
+
+    def status(_):
+        with contextlib.closing(http.client.HTTPConnection(server.address["otlp-http"], timeout=120)) as connection:
+            connection.request("POST", "/v1/logs", body, {"Content-Type": "application/x-protobuf", "Content-Encoding": "zstd"})
+            return connection.getresponse().status
+
+    assert status(0) == 200
+    with concurrent.futures.ThreadPoolExecutor(16) as pool:
+        assert set(pool.map(status, range(16))) <= {200, 429}
+    assert server.peak_mib() <= PEAK_MIB
 
 
 @pytest.mark.parametrize("body", [b"%s", b'{"resourceLogs":%s}', b'{"resourceLogs":[{"scopeLogs":[{"logRecords":[{"traceId":%s}]}]}]}'], ids=["all", "list", "id"])

@@ -4,7 +4,8 @@
 //!
 //! Invariant: depth is bounded by [`MAX_DEPTH`]; the text of a list or map ends soon after it is too long for a row.
 
-use super::reject::{Fault, Reason, check_bytes, check_items};
+use super::memory::RequestMemory;
+use super::reject::{Fault, Reason};
 use super::wire::{Raw, Walk};
 use crate::columns::AttrBuf;
 use olly_types::limits;
@@ -22,7 +23,7 @@ pub const TOO_DEEP: u32 = (1 << 29) - 1;
 const PIECE_BYTES: usize = 64 << 10;
 
 /// Appends a value's text.
-pub fn write_text(any: &[u8], out: &mut Vec<u8>) -> Result<(), Fault> {
+pub fn write_text(any: &[u8], out: &mut Vec<u8>, memory: &RequestMemory) -> Result<(), Fault> {
     let mut walk = Walk::new(any, "AnyValue");
     // A oneof: the last value counts.
     let start = out.len();
@@ -35,8 +36,8 @@ pub fn write_text(any: &[u8], out: &mut Vec<u8>) -> Result<(), Fault> {
             2 => out.extend_from_slice(bool_text(f.varint()?)),
             3 => write_int(f.varint()? as i64, out),
             4 => write_double(f.double()?, out),
-            5 => write_list(f.bytes()?, out, 1, 0)?,
-            6 => write_map(f.bytes()?, out, 1, 0)?,
+            5 => write_list(f.bytes()?, out, 1, 0, memory)?,
+            6 => write_map(f.bytes()?, out, 1, 0, memory)?,
             7 => write_base64(f.bytes()?, out),
             TOO_DEEP => return Err(Fault::Row(Reason::NestedTooDeep)),
             _ => {}
@@ -47,20 +48,20 @@ pub fn write_text(any: &[u8], out: &mut Vec<u8>) -> Result<(), Fault> {
 
 /// Appends one KeyValue to a list.
 #[inline]
-pub fn read_attribute(kv: &[u8], out: &mut AttrBuf) -> Result<(), Fault> {
+pub fn read_attribute(kv: &[u8], out: &mut AttrBuf, memory: &RequestMemory) -> Result<(), Fault> {
     let (key, value) = key_value(kv)?;
     limits::seen::ATTRIBUTE_KEY_BYTES.note(key.len() as u64);
     if key.len() as u64 > limits::ATTRIBUTE_KEY_BYTES {
         return Err(Fault::Row(Reason::AttributeKeyTooLong));
     }
-    check_bytes(out.size())?;
+    memory.check_bytes(out.size())?;
     out.key(key);
     // The common case without a call: one string.
     let mut walk = Walk::new(value, "AnyValue");
     if let Some(f) = walk.next()? {
         match (f.number, f.raw, walk.next()?) {
             (1, Raw::Bytes(b), None) => out.value().extend_from_slice(b),
-            _ => write_text(value, out.value())?,
+            _ => write_text(value, out.value(), memory)?,
         }
     }
     out.close();
@@ -109,7 +110,7 @@ fn write_double(f: f64, out: &mut Vec<u8>) {
 }
 
 /// `held` are the pairs of the maps around it, which wait meanwhile.
-fn write_json(any: &[u8], out: &mut Vec<u8>, depth: usize, held: usize) -> Result<(), Fault> {
+fn write_json(any: &[u8], out: &mut Vec<u8>, depth: usize, held: usize, memory: &RequestMemory) -> Result<(), Fault> {
     let mut walk = Walk::new(any, "AnyValue");
     let start = out.len();
     while let Some(f) = walk.next()? {
@@ -117,7 +118,7 @@ fn write_json(any: &[u8], out: &mut Vec<u8>, depth: usize, held: usize) -> Resul
             out.truncate(start);
         }
         match f.number {
-            1 => write_json_string(f.bytes()?, out)?,
+            1 => write_json_string(f.bytes()?, out, memory)?,
             2 => out.extend_from_slice(bool_text(f.varint()?)),
             3 => write_int(f.varint()? as i64, out),
             4 => {
@@ -130,8 +131,8 @@ fn write_json(any: &[u8], out: &mut Vec<u8>, depth: usize, held: usize) -> Resul
                     out.push(b'"');
                 }
             }
-            5 => write_list(f.bytes()?, out, depth + 1, held)?,
-            6 => write_map(f.bytes()?, out, depth + 1, held)?,
+            5 => write_list(f.bytes()?, out, depth + 1, held, memory)?,
+            6 => write_map(f.bytes()?, out, depth + 1, held, memory)?,
             7 => {
                 out.push(b'"');
                 write_base64(f.bytes()?, out);
@@ -144,10 +145,10 @@ fn write_json(any: &[u8], out: &mut Vec<u8>, depth: usize, held: usize) -> Resul
     if out.len() == start {
         out.extend_from_slice(b"null");
     }
-    check_bytes(out.len())
+    memory.check_bytes(out.len())
 }
 
-fn write_list(list: &[u8], out: &mut Vec<u8>, depth: usize, held: usize) -> Result<(), Fault> {
+fn write_list(list: &[u8], out: &mut Vec<u8>, depth: usize, held: usize, memory: &RequestMemory) -> Result<(), Fault> {
     if depth > MAX_DEPTH {
         return Err(Fault::Row(Reason::NestedTooDeep));
     }
@@ -159,7 +160,7 @@ fn write_list(list: &[u8], out: &mut Vec<u8>, depth: usize, held: usize) -> Resu
             if !std::mem::take(&mut first) {
                 out.push(b',');
             }
-            write_json(f.bytes()?, out, depth, held)?;
+            write_json(f.bytes()?, out, depth, held, memory)?;
         }
     }
     out.push(b']');
@@ -167,7 +168,7 @@ fn write_list(list: &[u8], out: &mut Vec<u8>, depth: usize, held: usize) -> Resu
 }
 
 /// Keys sorted, the last of equal ones wins: what Go prints of a map.
-fn write_map(map: &[u8], out: &mut Vec<u8>, depth: usize, held: usize) -> Result<(), Fault> {
+fn write_map(map: &[u8], out: &mut Vec<u8>, depth: usize, held: usize, memory: &RequestMemory) -> Result<(), Fault> {
     if depth > MAX_DEPTH {
         return Err(Fault::Row(Reason::NestedTooDeep));
     }
@@ -175,7 +176,7 @@ fn write_map(map: &[u8], out: &mut Vec<u8>, depth: usize, held: usize) -> Result
     let mut pairs = Vec::new();
     while let Some(f) = walk.next()? {
         if f.number == 1 {
-            check_items(held + pairs.len())?;
+            memory.check_items(held + pairs.len())?;
             pairs.push(key_value(f.bytes()?)?);
         }
     }
@@ -189,27 +190,27 @@ fn write_map(map: &[u8], out: &mut Vec<u8>, depth: usize, held: usize) -> Result
         if !std::mem::take(&mut first) {
             out.push(b',');
         }
-        write_json_string(key, out)?;
+        write_json_string(key, out, memory)?;
         out.push(b':');
-        write_json(value, out, depth, held + pairs.len())?;
+        write_json(value, out, depth, held + pairs.len(), memory)?;
     }
     out.push(b'}');
     Ok(())
 }
 
 /// A JSON string as Go writes it: each byte that is not UTF-8 becomes the escape of U+FFFD.
-fn write_json_string(bytes: &[u8], out: &mut Vec<u8>) -> Result<(), Fault> {
+fn write_json_string(bytes: &[u8], out: &mut Vec<u8>, memory: &RequestMemory) -> Result<(), Fault> {
     out.push(b'"');
     for chunk in bytes.utf8_chunks() {
         let mut valid = chunk.valid();
         while !valid.is_empty() {
             let (piece, rest) = valid.split_at(valid.floor_char_boundary(PIECE_BYTES));
             write_json_content(piece.as_bytes(), JsonEscapes { separators: true, ..JsonEscapes::default() }, out);
-            check_bytes(out.len())?;
+            memory.check_bytes(out.len())?;
             valid = rest;
         }
         chunk.invalid().iter().for_each(|_| out.extend_from_slice(b"\\ufffd"));
-        check_bytes(out.len())?;
+        memory.check_bytes(out.len())?;
     }
     out.push(b'"');
     Ok(())
@@ -248,7 +249,8 @@ mod tests {
     #[test]
     fn strings_are_escaped_as_in_go() {
         let mut out = Vec::new();
-        write_json_string(b"\xe2\x80\xa8\xc3\xa4<\x01\xe2\x82", &mut out).unwrap();
+        let memory = RequestMemory::new(olly_types::budget::Budget::root(0).empty(), 0);
+        write_json_string(b"\xe2\x80\xa8\xc3\xa4<\x01\xe2\x82", &mut out, &memory).unwrap();
         assert_eq!(String::from_utf8_lossy(&out), r#""\u2028ä<\u0001\ufffd\ufffd""#);
     }
 

@@ -5,12 +5,12 @@
 //! a retry of the request, however late, has the same rows in the same blocks.
 
 use super::DecodeError;
+use super::memory::RequestMemory;
 use super::reject::{Reason, Rejections};
 use crate::schema::{TRACE_ID_TS, TableDef};
 use arrow::array::{ArrayRef, BooleanArray};
 use arrow::datatypes::DataType;
 use olly_types::batch::{Batch, BatchColumn, to_carrier, to_stored, value_bytes};
-use olly_types::budget::{Exceeded, Reservation};
 use olly_types::command::Section;
 use olly_types::port::{CatalogView, WriteBlock};
 use olly_types::{ColumnId, GroupId, RequestId, Result, TableSchema, TenantId, Type, hash, limits};
@@ -118,31 +118,9 @@ pub struct Decoded {
     pub rejections: Rejections,
 }
 
-/// Memory for closed blocks. The body does not bound them: an empty record is a whole row, and each block has its own copy of a
-/// resource.
-pub struct BlocksMemory<'m> {
-    pub held: &'m mut Reservation,
-    /// Bytes of it that no block has taken yet.
-    pub spare: u64,
-}
-
-impl BlocksMemory<'_> {
-    fn take(&mut self, bytes: u64) -> std::result::Result<(), DecodeError> {
-        let more = bytes.saturating_sub(self.spare);
-        self.spare = self.spare.saturating_sub(bytes);
-        hold_more(self.held, more).map_err(DecodeError::Memory)
-    }
-}
-
-/// Adds to the memory of a request. A refusal names all that it needs, not this step alone: that decides whether a retry can help.
-pub(crate) fn hold_more(held: &mut Reservation, more: u64) -> std::result::Result<(), Exceeded> {
-    let own = held.bytes();
-    held.grow(more).map_err(|e| Exceeded { requested: own.saturating_add(more), used: e.used.saturating_sub(own), ..e })
-}
-
 /// The open block of every group.
 pub struct Splitter<'m, B> {
-    room: BlocksMemory<'m>,
+    memory: &'m RequestMemory,
     open: Vec<(B, u32)>,
     pub done: Decoded,
     /// Days with accepted rows, at most [`limits::INSERT_PARTITIONS`].
@@ -150,9 +128,9 @@ pub struct Splitter<'m, B> {
 }
 
 impl<'m, B: BlockBuilder> Splitter<'m, B> {
-    pub fn new(groups: u32, room: BlocksMemory<'m>) -> Self {
+    pub fn new(groups: u32, memory: &'m RequestMemory) -> Self {
         let open = (0..groups.max(1)).map(|_| (B::default(), 0)).collect();
-        Splitter { room, open, done: Decoded::default(), days: Vec::new() }
+        Splitter { memory, open, done: Decoded::default(), days: Vec::new() }
     }
 
     /// Appends one record of `bytes` bytes on the wire to the block of its group.
@@ -211,7 +189,7 @@ impl<'m, B: BlockBuilder> Splitter<'m, B> {
             let kept = 2 * tables.iter().flat_map(|t| &t.arrays).map(value_bytes).sum::<u64>();
             // What was built and left out counts too (refused rows, a scope's attributes in spans): else nothing bounds the
             // number of blocks, each of which takes its time and has its arrays.
-            self.room.take(kept.max(built))?;
+            self.memory.add_block(kept.max(built)).map_err(DecodeError::Memory)?;
             let group = GroupId(index as u32 + 1);
             self.done.blocks.push(Block { group, number: *number, tables });
             *number += 1;

@@ -2,7 +2,8 @@
 
 use super::any::read_attribute;
 use super::blocks::beyond_usual;
-use super::reject::{Fault, Reason, check_bytes};
+use super::memory::RequestMemory;
+use super::reject::{Fault, Reason};
 use super::wire::{Field, Malformed, Walk};
 use crate::columns::{AttrBuf, DictCol, InternedMaps};
 use arrow::array::ArrayRef;
@@ -46,6 +47,8 @@ pub struct Context {
     scope_version: Vec<u8>,
     scope_url: Vec<u8>,
     scope_dropped: u32,
+    /// Of the resource and the scope, which each block has anew.
+    pub bytes: usize,
     /// Set where the resource or the scope itself breaks a limit: all its records are refused.
     pub fault: Option<Reason>,
 }
@@ -56,6 +59,7 @@ pub struct Context {
 pub fn each_item<'a>(
     body: &'a [u8],
     levels: &Levels,
+    memory: &RequestMemory,
     mut item: impl FnMut(&Context, &'a [u8]) -> Result<(), Malformed>,
 ) -> Result<(), Malformed> {
     let mut context = Context::default();
@@ -65,20 +69,25 @@ pub fn each_item<'a>(
             continue;
         }
         let resource = f.bytes()?;
-        let resource_fault = context.read_resource(resource, levels.resource)?;
+        let resource_fault = context.read_resource(resource, levels.resource, memory)?;
         let mut scopes = Walk::new(resource, levels.resource);
         while let Some(f) = scopes.next()? {
             if f.number != context.scopes_field {
                 continue;
             }
             let scope = f.bytes()?;
-            let fault = context.read_scope(scope, levels.scope)?;
+            let fault = context.read_scope(scope, levels.scope, memory)?;
             context.fault = resource_fault.or(fault);
+            context.bytes = context.size();
             context.ordinal += 1;
             let mut items = Walk::new(scope, levels.scope);
             while let Some(f) = items.next()? {
-                if f.number == ITEMS {
-                    item(&context, f.bytes()?)?;
+                if f.number != ITEMS {
+                    continue;
+                }
+                let bytes = f.bytes()?;
+                if memory.ask(bytes.len()).is_ok() {
+                    item(&context, bytes)?;
                 }
             }
         }
@@ -99,7 +108,17 @@ fn row_fault(result: Result<(), Fault>, fault: &mut Option<Reason>) -> Result<()
 }
 
 impl Context {
-    fn read_resource(&mut self, bytes: &[u8], message: &'static str) -> Result<Option<Reason>, Malformed> {
+    fn size(&self) -> usize {
+        let texts = [&self.service, &self.resource_url, &self.scope_name, &self.scope_version, &self.scope_url];
+        self.resource.size() + self.scope.size() + texts.iter().map(|text| text.len()).sum::<usize>()
+    }
+
+    fn read_resource(
+        &mut self,
+        bytes: &[u8],
+        message: &'static str,
+        memory: &RequestMemory,
+    ) -> Result<Option<Reason>, Malformed> {
         self.resource_ordinal += 1;
         self.resource.clear();
         self.resource_url.clear();
@@ -110,19 +129,20 @@ impl Context {
         while let Some(f) = walk.next()? {
             match f.number {
                 CONTEXT => {
+                    row_fault(memory.ask(f.bytes()?.len()), &mut fault)?;
                     let mut resource = Walk::new(f.bytes()?, "Resource");
                     while let Some(f) = resource.next()? {
                         if f.number == 1 && fault.is_none() {
-                            row_fault(read_attribute(f.bytes()?, &mut self.resource), &mut fault)?;
+                            row_fault(read_attribute(f.bytes()?, &mut self.resource, memory), &mut fault)?;
                         }
                     }
                 }
                 ITEMS => self.scopes_field = ITEMS,
-                SCHEMA_URL => replace(&mut self.resource_url, &f)?,
+                SCHEMA_URL => replace(&mut self.resource_url, &f, memory)?,
                 _ => {}
             }
         }
-        row_fault(check_bytes(self.resource.size()), &mut fault)?;
+        row_fault(memory.check_bytes(self.resource.size()), &mut fault)?;
         if fault.is_some() {
             self.resource.clear();
         }
@@ -134,7 +154,12 @@ impl Context {
         Ok(fault)
     }
 
-    fn read_scope(&mut self, bytes: &[u8], message: &'static str) -> Result<Option<Reason>, Malformed> {
+    fn read_scope(
+        &mut self,
+        bytes: &[u8],
+        message: &'static str,
+        memory: &RequestMemory,
+    ) -> Result<Option<Reason>, Malformed> {
         self.scope.clear();
         self.scope_name.clear();
         self.scope_version.clear();
@@ -145,24 +170,25 @@ impl Context {
         while let Some(f) = walk.next()? {
             match f.number {
                 CONTEXT => {
+                    row_fault(memory.ask(f.bytes()?.len()), &mut fault)?;
                     let mut scope = Walk::new(f.bytes()?, "InstrumentationScope");
                     while let Some(f) = scope.next()? {
                         match f.number {
-                            1 => replace(&mut self.scope_name, &f)?,
-                            2 => replace(&mut self.scope_version, &f)?,
+                            1 => replace(&mut self.scope_name, &f, memory)?,
+                            2 => replace(&mut self.scope_version, &f, memory)?,
                             3 if fault.is_none() => {
-                                row_fault(read_attribute(f.bytes()?, &mut self.scope), &mut fault)?;
+                                row_fault(read_attribute(f.bytes()?, &mut self.scope, memory), &mut fault)?;
                             }
                             4 => self.scope_dropped = f.varint()? as u32,
                             _ => {}
                         }
                     }
                 }
-                SCHEMA_URL => replace(&mut self.scope_url, &f)?,
+                SCHEMA_URL => replace(&mut self.scope_url, &f, memory)?,
                 _ => {}
             }
         }
-        row_fault(check_bytes(self.scope.size()), &mut fault)?;
+        row_fault(memory.check_bytes(self.scope.size()), &mut fault)?;
         if fault.is_some() {
             self.scope.clear();
         }
@@ -177,9 +203,12 @@ impl Context {
     }
 }
 
-fn replace(target: &mut Vec<u8>, f: &Field<'_>) -> Result<(), Malformed> {
+fn replace(target: &mut Vec<u8>, f: &Field<'_>, memory: &RequestMemory) -> Result<(), Malformed> {
     target.clear();
-    target.extend_from_slice(f.bytes()?);
+    let bytes = f.bytes()?;
+    if memory.ask(bytes.len()).is_ok() {
+        target.extend_from_slice(bytes);
+    }
     Ok(())
 }
 

@@ -105,7 +105,7 @@ impl Out {
     }
 }
 
-/// BlocksMemory for a message's length: a varint padded to five bytes, filled in when the message is complete.
+/// Room for a message's length: a varint padded to five bytes, filled in when the message is complete.
 const LENGTH_BYTES: usize = 5;
 
 struct MessageSeed<'o> {

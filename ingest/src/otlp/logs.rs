@@ -1,8 +1,9 @@
 //! Logs: ExportLogsServiceRequest to rows of `otel_logs`.
 
 use super::any::{read_attribute, write_text};
-use super::blocks::{BlockBuilder, BlocksMemory, Decoded, Frame, Splitter, TableRows};
+use super::blocks::{BlockBuilder, Decoded, Frame, Splitter, TableRows};
 use super::context::{Context, ContextCols, Levels, each_item, hex_id, id_bytes, nanos};
+use super::memory::RequestMemory;
 use super::reject::{Fault, Reason};
 use super::wire::Walk;
 use super::{DecodeError, settle};
@@ -50,18 +51,18 @@ struct Scratch {
 }
 
 /// Decodes a request.
-pub fn decode(body: &[u8], frame: &Frame, room: BlocksMemory<'_>) -> Result<Decoded, DecodeError> {
+pub fn decode(body: &[u8], frame: &Frame, memory: &RequestMemory) -> Result<Decoded, DecodeError> {
     const LEVELS: Levels = Levels { request: "ExportLogsServiceRequest", resource: "ResourceLogs", scope: "ScopeLogs" };
-    let mut splitter = Splitter::<Logs>::new(frame.groups, room);
+    let mut splitter = Splitter::<Logs>::new(frame.groups, memory);
     let mut scratch = Scratch::default();
     let mut internal = Ok(());
     // All records of a resource have one group.
     let mut group = (0, GroupId(1));
-    each_item(body, &LEVELS, |context, bytes| {
+    each_item(body, &LEVELS, memory, |context, bytes| {
         if internal.is_err() {
             return Ok(());
         }
-        let Some(record) = settle(read(context, bytes, &mut scratch), &mut splitter.done.rejections)? else {
+        let Some(record) = settle(read(context, bytes, &mut scratch, memory), &mut splitter.done.rejections)? else {
             return Ok(());
         };
         let Some(time) = settle(event_time(&record, frame), &mut splitter.done.rejections)? else { return Ok(()) };
@@ -85,7 +86,12 @@ fn event_time(record: &Record<'_>, frame: &Frame) -> Result<i64, Fault> {
     }
 }
 
-fn read<'a>(context: &Context, bytes: &'a [u8], scratch: &mut Scratch) -> Result<Record<'a>, Fault> {
+fn read<'a>(
+    context: &Context,
+    bytes: &'a [u8],
+    scratch: &mut Scratch,
+    memory: &RequestMemory,
+) -> Result<Record<'a>, Fault> {
     let mut record = Record::default();
     scratch.attributes.clear();
     scratch.body.clear();
@@ -113,9 +119,9 @@ fn read<'a>(context: &Context, bytes: &'a [u8], scratch: &mut Scratch) -> Result
             }
             5 => {
                 scratch.body.clear();
-                write_text(f.bytes()?, &mut scratch.body)
+                write_text(f.bytes()?, &mut scratch.body, memory)
             }
-            6 => read_attribute(f.bytes()?, &mut scratch.attributes),
+            6 => read_attribute(f.bytes()?, &mut scratch.attributes, memory),
             8 => {
                 record.flags = f.fixed32()? as u8;
                 Ok(())
@@ -139,10 +145,10 @@ fn read<'a>(context: &Context, bytes: &'a [u8], scratch: &mut Scratch) -> Result
         }
     }
     // As texts, bytes and lists take more than on the wire.
-    let is_large = (scratch.body.len() + scratch.attributes.size()) as u64 > limits::ROW_BYTES;
-    match fault.or(is_large.then_some(Reason::RowTooLarge)) {
+    let stored = scratch.body.len() + scratch.attributes.size();
+    match fault.or((stored as u64 > limits::ROW_BYTES).then_some(Reason::RowTooLarge)) {
         Some(reason) => Err(Fault::Row(reason)),
-        None => Ok(record),
+        None => memory.ask(stored + context.bytes).map(|()| record),
     }
 }
 

@@ -1,7 +1,8 @@
 //! Metrics: ExportMetricsServiceRequest to rows of the five metrics tables, one row a data point.
 
-use super::blocks::{BlocksMemory, Decoded, Frame, Splitter};
+use super::blocks::{Decoded, Frame, Splitter};
 use super::context::{Context, Levels, each_item, nanos};
+use super::memory::RequestMemory;
 use super::metric_tables::{Metrics, Series};
 use super::points::{self, Scratch};
 use super::reject::{Fault, Reason};
@@ -57,17 +58,18 @@ pub struct Descriptor<'a> {
 }
 
 /// Decodes a request.
-pub fn decode(body: &[u8], frame: &Frame, room: BlocksMemory<'_>) -> Result<Decoded, DecodeError> {
+pub fn decode(body: &[u8], frame: &Frame, memory: &RequestMemory) -> Result<Decoded, DecodeError> {
     const LEVELS: Levels =
         Levels { request: "ExportMetricsServiceRequest", resource: "ResourceMetrics", scope: "ScopeMetrics" };
     let mut decoder = Decoder {
-        splitter: Splitter::new(frame.groups, room),
+        splitter: Splitter::new(frame.groups, memory),
         scratch: Scratch::default(),
         frame,
+        memory,
         metrics: 0,
         internal: Ok(()),
     };
-    each_item(body, &LEVELS, |context, bytes| decoder.metric(context, bytes))?;
+    each_item(body, &LEVELS, memory, |context, bytes| decoder.metric(context, bytes))?;
     decoder.internal?;
     decoder.splitter.finish()
 }
@@ -76,6 +78,7 @@ struct Decoder<'f, 'm> {
     splitter: Splitter<'m, Metrics>,
     scratch: Scratch,
     frame: &'f Frame,
+    memory: &'m RequestMemory,
     metrics: u32,
     internal: Result<(), DecodeError>,
 }
@@ -144,8 +147,7 @@ impl Decoder<'_, '_> {
         };
         let time = if time == 0 { self.frame.now } else { time };
         let taken = self.splitter.judge(self.frame, time);
-        let scratch = &mut self.scratch;
-        scratch.attributes.content(&mut scratch.content);
+        let scratch = &self.scratch;
         let attributes_hash = hash::content_hash(&scratch.content);
         // The series: its resource, name and attributes ([`route::routing_key`] of the tables' routing columns).
         let mut key = [0u8; 48];
@@ -161,7 +163,7 @@ impl Decoder<'_, '_> {
 
     /// Reads a point into the scratch; gives its start and its time.
     fn read(&mut self, context: &Context, kind: MetricKind, bytes: &[u8]) -> Result<(i64, i64), Fault> {
-        let (start, time) = points::read(kind, bytes, &mut self.scratch)?;
+        let (start, time) = points::read(kind, bytes, &mut self.scratch, self.memory)?;
         if let Some(reason) = context.fault {
             return Err(Fault::Row(reason));
         }
@@ -169,6 +171,8 @@ impl Decoder<'_, '_> {
         if bytes.len() as u64 > limits::ROW_BYTES {
             return Err(Fault::Row(Reason::RowTooLarge));
         }
+        self.scratch.attributes.content(&mut self.scratch.content);
+        self.memory.ask(self.scratch.content.len() + context.bytes)?;
         Ok((nanos(start)?, nanos(time)?))
     }
 }

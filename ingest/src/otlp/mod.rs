@@ -6,6 +6,7 @@ mod context;
 mod descriptor;
 mod json;
 mod logs;
+mod memory;
 mod metric_tables;
 mod metrics;
 mod points;
@@ -13,14 +14,15 @@ mod reject;
 mod traces;
 mod wire;
 
-pub(crate) use blocks::hold_more;
 pub use blocks::{Block, Decoded, Frame, TableRows, request_id};
 pub use json::{Ignored, to_protobuf as json_to_protobuf};
+pub(crate) use memory::hold_more;
 pub use reject::{Reason, Rejections};
 pub(crate) use traces::trace_times_anew;
 pub use wire::Malformed;
 
 use crate::schema::{self, TableDef};
+use memory::RequestMemory;
 use olly_types::budget::{Budget, Exceeded, Reservation};
 use reject::Fault;
 
@@ -75,7 +77,7 @@ pub fn decode_protobuf(signal: Signal, body: &[u8], frame: &Frame) -> Result<Dec
     decode_within(signal, body, frame, &mut Budget::root(u64::MAX).empty(), 0)
 }
 
-/// The same, of which `held` has `reserved` bytes for the blocks already, and grows where they take more.
+/// The same, of which `held` has `reserved` bytes for decoding already, and grows where that takes more.
 pub fn decode_within(
     signal: Signal,
     body: &[u8],
@@ -83,12 +85,17 @@ pub fn decode_within(
     held: &mut Reservation,
     reserved: u64,
 ) -> Result<Decoded, DecodeError> {
-    let room = blocks::BlocksMemory { held, spare: reserved };
-    match signal {
-        Signal::Logs => logs::decode(body, frame, room),
-        Signal::Traces => traces::decode(body, frame, room),
-        Signal::Metrics => metrics::decode(body, frame, room),
-    }
+    let none = held.sibling();
+    let memory = RequestMemory::new(std::mem::replace(held, none), reserved);
+    let decoded = match signal {
+        Signal::Logs => logs::decode(body, frame, &memory),
+        Signal::Traces => traces::decode(body, frame, &memory),
+        Signal::Metrics => metrics::decode(body, frame, &memory),
+    };
+    let (all, refused) = memory.end();
+    *held = all;
+    let decoded = decoded?;
+    refused.map_or(Ok(decoded), |e| Err(DecodeError::Memory(e)))
 }
 
 /// Decodes a JSON body, by way of its protobuf form.

@@ -2,8 +2,9 @@
 
 use super::any::read_attribute;
 use super::context::{id_bytes, nanos};
+use super::memory::RequestMemory;
 use super::metrics::MetricKind;
-use super::reject::{Fault, Reason, check_bytes, check_items};
+use super::reject::{Fault, Reason};
 use super::wire::{Field, Walk};
 use crate::columns::AttrBuf;
 
@@ -91,9 +92,14 @@ impl Scratch {
 }
 
 /// Reads a point; gives its start and its time as sent.
-pub fn read(kind: MetricKind, bytes: &[u8], scratch: &mut Scratch) -> Result<(u64, u64), Fault> {
+pub fn read(
+    kind: MetricKind,
+    bytes: &[u8],
+    scratch: &mut Scratch,
+    memory: &RequestMemory,
+) -> Result<(u64, u64), Fault> {
     scratch.clear(kind);
-    let (message, field): (_, fn(&Field<'_>, &mut Scratch) -> Result<(), Fault>) = match kind {
+    let (message, field): (_, fn(&Field<'_>, &mut Scratch, &RequestMemory) -> Result<(), Fault>) = match kind {
         MetricKind::Gauge | MetricKind::Sum => ("NumberDataPoint", number_field),
         MetricKind::Histogram => ("HistogramDataPoint", histogram_field),
         MetricKind::ExponentialHistogram => ("ExponentialHistogramDataPoint", exponential_field),
@@ -102,33 +108,33 @@ pub fn read(kind: MetricKind, bytes: &[u8], scratch: &mut Scratch) -> Result<(u6
     let mut fault = None;
     let mut walk = Walk::new(bytes, message);
     while let Some(f) = walk.next()? {
-        match field(&f, scratch) {
+        match field(&f, scratch, memory) {
             Err(Fault::Row(reason)) => fault = fault.or(Some(reason)),
             other => other?,
         }
     }
     match fault {
         Some(reason) => Err(Fault::Row(reason)),
-        None => check_bytes(scratch.size(kind)).map(|()| (scratch.start, scratch.time)),
+        None => memory.check_bytes(scratch.size(kind)).map(|()| (scratch.start, scratch.time)),
     }
 }
 
 #[inline]
-fn number_field(f: &Field<'_>, s: &mut Scratch) -> Result<(), Fault> {
+fn number_field(f: &Field<'_>, s: &mut Scratch, memory: &RequestMemory) -> Result<(), Fault> {
     match f.number {
         2 => s.start = f.fixed64()?,
         3 => s.time = f.fixed64()?,
         4 => s.value = f.double()?,
-        5 => return read_exemplar(f.bytes()?, s),
+        5 => return read_exemplar(f.bytes()?, s, memory),
         6 => s.value = f.fixed64()? as i64 as f64,
-        7 => return read_attribute(f.bytes()?, &mut s.attributes),
+        7 => return read_attribute(f.bytes()?, &mut s.attributes, memory),
         8 => s.flags = f.varint()? as u32,
         _ => {}
     }
     Ok(())
 }
 
-fn histogram_field(f: &Field<'_>, s: &mut Scratch) -> Result<(), Fault> {
+fn histogram_field(f: &Field<'_>, s: &mut Scratch, memory: &RequestMemory) -> Result<(), Fault> {
     match f.number {
         2 => s.start = f.fixed64()?,
         3 => s.time = f.fixed64()?,
@@ -136,8 +142,8 @@ fn histogram_field(f: &Field<'_>, s: &mut Scratch) -> Result<(), Fault> {
         5 => s.sum = f.double()?,
         6 => f.fixed64s(|n| s.bucket_counts.push(n))?,
         7 => f.fixed64s(|n| s.bounds.push(f64::from_bits(n)))?,
-        8 => return read_exemplar(f.bytes()?, s),
-        9 => return read_attribute(f.bytes()?, &mut s.attributes),
+        8 => return read_exemplar(f.bytes()?, s, memory),
+        9 => return read_attribute(f.bytes()?, &mut s.attributes, memory),
         10 => s.flags = f.varint()? as u32,
         11 => s.min = f.double()?,
         12 => s.max = f.double()?,
@@ -146,19 +152,19 @@ fn histogram_field(f: &Field<'_>, s: &mut Scratch) -> Result<(), Fault> {
     Ok(())
 }
 
-fn exponential_field(f: &Field<'_>, s: &mut Scratch) -> Result<(), Fault> {
+fn exponential_field(f: &Field<'_>, s: &mut Scratch, memory: &RequestMemory) -> Result<(), Fault> {
     match f.number {
-        1 => return read_attribute(f.bytes()?, &mut s.attributes),
+        1 => return read_attribute(f.bytes()?, &mut s.attributes, memory),
         2 => s.start = f.fixed64()?,
         3 => s.time = f.fixed64()?,
         4 => s.count = f.fixed64()?,
         5 => s.sum = f.double()?,
         6 => s.scale = f.sint32()?,
         7 => s.zero_count = f.fixed64()?,
-        8 => read_buckets(f, &mut s.positive_offset, &mut s.bucket_counts)?,
-        9 => read_buckets(f, &mut s.negative_offset, &mut s.negative_counts)?,
+        8 => read_buckets(f, &mut s.positive_offset, &mut s.bucket_counts, memory)?,
+        9 => read_buckets(f, &mut s.negative_offset, &mut s.negative_counts, memory)?,
         10 => s.flags = f.varint()? as u32,
-        11 => return read_exemplar(f.bytes()?, s),
+        11 => return read_exemplar(f.bytes()?, s, memory),
         12 => s.min = f.double()?,
         13 => s.max = f.double()?,
         _ => {}
@@ -166,14 +172,14 @@ fn exponential_field(f: &Field<'_>, s: &mut Scratch) -> Result<(), Fault> {
     Ok(())
 }
 
-fn read_buckets(f: &Field<'_>, offset: &mut i32, counts: &mut Vec<u64>) -> Result<(), Fault> {
+fn read_buckets(f: &Field<'_>, offset: &mut i32, counts: &mut Vec<u64>, memory: &RequestMemory) -> Result<(), Fault> {
     let mut walk = Walk::new(f.bytes()?, "Buckets");
     while let Some(f) = walk.next()? {
         match f.number {
             1 => *offset = f.sint32()?,
             // One too many is enough to have the point refused.
             2 => f.varints(|n| {
-                if check_bytes(8 * counts.len()).is_ok() {
+                if memory.check_bytes(8 * counts.len()).is_ok() {
                     counts.push(n);
                 }
             })?,
@@ -183,7 +189,7 @@ fn read_buckets(f: &Field<'_>, offset: &mut i32, counts: &mut Vec<u64>) -> Resul
     Ok(())
 }
 
-fn summary_field(f: &Field<'_>, s: &mut Scratch) -> Result<(), Fault> {
+fn summary_field(f: &Field<'_>, s: &mut Scratch, memory: &RequestMemory) -> Result<(), Fault> {
     match f.number {
         2 => s.start = f.fixed64()?,
         3 => s.time = f.fixed64()?,
@@ -199,21 +205,21 @@ fn summary_field(f: &Field<'_>, s: &mut Scratch) -> Result<(), Fault> {
                     _ => {}
                 }
             }
-            check_bytes(16 * s.quantiles.len())?;
+            memory.check_bytes(16 * s.quantiles.len())?;
             s.quantiles.push(quantile);
             s.quantile_values.push(value);
         }
-        7 => return read_attribute(f.bytes()?, &mut s.attributes),
+        7 => return read_attribute(f.bytes()?, &mut s.attributes, memory),
         8 => s.flags = f.varint()? as u32,
         _ => {}
     }
     Ok(())
 }
 
-fn read_exemplar(bytes: &[u8], s: &mut Scratch) -> Result<(), Fault> {
+fn read_exemplar(bytes: &[u8], s: &mut Scratch, memory: &RequestMemory) -> Result<(), Fault> {
     let i = s.used;
-    check_items(i)?;
-    check_bytes(s.exemplar_bytes)?;
+    memory.check_items(i)?;
+    memory.check_bytes(s.exemplar_bytes)?;
     if s.exemplars.len() <= i {
         s.exemplars.resize_with(i + 1, Exemplar::default);
         s.exemplar_attributes.resize_with(i + 1, AttrBuf::default);
@@ -242,7 +248,7 @@ fn read_exemplar(bytes: &[u8], s: &mut Scratch) -> Result<(), Fault> {
                 exemplar.value = f.fixed64()? as i64 as f64;
                 Ok(())
             }
-            7 => read_attribute(f.bytes()?, attributes),
+            7 => read_attribute(f.bytes()?, attributes, memory),
             _ => Ok(()),
         };
         match step {

@@ -84,20 +84,6 @@ pub enum Fault {
     Row(Reason),
 }
 
-/// For a list in a record (events, links, exemplars, a value's pairs) that has so many items and gets another. Two bytes on the wire
-/// make one, which takes 64 or more while it is read.
-#[inline]
-pub fn check_items(items: usize) -> Result<(), Fault> {
-    if (items as u64) < olly_types::limits::ROW_BYTES / 64 { Ok(()) } else { Err(Fault::Row(Reason::RowTooLarge)) }
-}
-
-/// For what has been made of a record so far. A byte on the wire may become six of text or eight of a bucket, and nothing is reserved
-/// for that: it is not made to its end.
-#[inline]
-pub fn check_bytes(bytes: usize) -> Result<(), Fault> {
-    if bytes as u64 <= olly_types::limits::ROW_BYTES { Ok(()) } else { Err(Fault::Row(Reason::RowTooLarge)) }
-}
-
 impl From<Malformed> for Fault {
     fn from(m: Malformed) -> Fault {
         Fault::Request(m)

@@ -1,9 +1,10 @@
 //! Traces: ExportTraceServiceRequest to rows of `otel_traces`, and of `otel_traces_trace_id_ts` beside them.
 
 use super::any::read_attribute;
-use super::blocks::{BlockBuilder, BlocksMemory, Decoded, Frame, Splitter, TableRows};
+use super::blocks::{BlockBuilder, Decoded, Frame, Splitter, TableRows};
 use super::context::{Context, ContextCols, Levels, each_item, hex_id, id_bytes, nanos};
-use super::reject::{Fault, Reason, check_bytes, check_items};
+use super::memory::RequestMemory;
+use super::reject::{Fault, Reason};
 use super::wire::Walk;
 use super::{DecodeError, settle};
 use crate::columns::{AttrBuf, BinaryCol, DictCol, MapCol, NestedMaps, PrimitiveLists, TextLists, primitive};
@@ -82,17 +83,17 @@ struct Scratch<'a> {
 }
 
 /// Decodes a request.
-pub fn decode(body: &[u8], frame: &Frame, room: BlocksMemory<'_>) -> Result<Decoded, DecodeError> {
+pub fn decode(body: &[u8], frame: &Frame, memory: &RequestMemory) -> Result<Decoded, DecodeError> {
     const LEVELS: Levels =
         Levels { request: "ExportTraceServiceRequest", resource: "ResourceSpans", scope: "ScopeSpans" };
-    let mut splitter = Splitter::<Spans>::new(frame.groups, room);
+    let mut splitter = Splitter::<Spans>::new(frame.groups, memory);
     let mut scratch = Scratch::default();
     let mut internal = Ok(());
-    each_item(body, &LEVELS, |context, bytes| {
+    each_item(body, &LEVELS, memory, |context, bytes| {
         if internal.is_err() {
             return Ok(());
         }
-        let Some(record) = settle(read(context, bytes, &mut scratch), &mut splitter.done.rejections)? else {
+        let Some(record) = settle(read(context, bytes, &mut scratch, memory), &mut splitter.done.rejections)? else {
             // No block accounts for what its buffers have grown to, and the next record may fill others.
             scratch = Scratch::default();
             return Ok(());
@@ -113,7 +114,12 @@ pub fn decode(body: &[u8], frame: &Frame, room: BlocksMemory<'_>) -> Result<Deco
     splitter.finish()
 }
 
-fn read<'a>(context: &Context, bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Result<Record<'a>, Fault> {
+fn read<'a>(
+    context: &Context,
+    bytes: &'a [u8],
+    scratch: &mut Scratch<'a>,
+    memory: &RequestMemory,
+) -> Result<Record<'a>, Fault> {
     let mut record = Record::default();
     scratch.attributes.clear();
     scratch.events.clear();
@@ -144,9 +150,9 @@ fn read<'a>(context: &Context, bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Re
             }
             7 => nanos(f.fixed64()?).map(|t| record.start = t),
             8 => nanos(f.fixed64()?).map(|t| record.end = t),
-            9 => read_attribute(f.bytes()?, &mut scratch.attributes),
-            11 => read_event(f.bytes()?, scratch),
-            13 => read_link(f.bytes()?, scratch),
+            9 => read_attribute(f.bytes()?, &mut scratch.attributes, memory),
+            11 => read_event(f.bytes()?, scratch, memory),
+            13 => read_link(f.bytes()?, scratch, memory),
             15 => {
                 let mut status = Walk::new(f.bytes()?, "Status");
                 while let Some(f) = status.next()? {
@@ -169,7 +175,7 @@ fn read<'a>(context: &Context, bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Re
     let stored = scratch.nested_bytes + scratch.attributes.size();
     match fault.or((stored as u64 > limits::ROW_BYTES).then_some(Reason::RowTooLarge)) {
         Some(reason) => Err(Fault::Row(reason)),
-        None => Ok(record),
+        None => memory.ask(stored + context.bytes).map(|()| record),
     }
 }
 
@@ -183,9 +189,9 @@ fn buffer(pool: &mut Vec<AttrBuf>, i: usize) -> Option<&mut AttrBuf> {
     Some(buffer)
 }
 
-fn read_event<'a>(bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Result<(), Fault> {
-    check_items(scratch.events.len())?;
-    check_bytes(scratch.nested_bytes)?;
+fn read_event<'a>(bytes: &'a [u8], scratch: &mut Scratch<'a>, memory: &RequestMemory) -> Result<(), Fault> {
+    memory.check_items(scratch.events.len())?;
+    memory.check_bytes(scratch.nested_bytes)?;
     let mut event = Event::default();
     let Some(attributes) = buffer(&mut scratch.event_attributes, scratch.events.len()) else { return Ok(()) };
     let mut fault = Ok(());
@@ -197,7 +203,7 @@ fn read_event<'a>(bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Result<(), Faul
                 event.name = f.bytes()?;
                 Ok(())
             }
-            3 => read_attribute(f.bytes()?, attributes),
+            3 => read_attribute(f.bytes()?, attributes, memory),
             _ => Ok(()),
         };
         match step {
@@ -210,9 +216,9 @@ fn read_event<'a>(bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Result<(), Faul
     fault
 }
 
-fn read_link<'a>(bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Result<(), Fault> {
-    check_items(scratch.links.len())?;
-    check_bytes(scratch.nested_bytes)?;
+fn read_link<'a>(bytes: &'a [u8], scratch: &mut Scratch<'a>, memory: &RequestMemory) -> Result<(), Fault> {
+    memory.check_items(scratch.links.len())?;
+    memory.check_bytes(scratch.nested_bytes)?;
     let mut link = Link::default();
     let Some(attributes) = buffer(&mut scratch.link_attributes, scratch.links.len()) else { return Ok(()) };
     let mut fault = Ok(());
@@ -225,7 +231,7 @@ fn read_link<'a>(bytes: &'a [u8], scratch: &mut Scratch<'a>) -> Result<(), Fault
                 link.trace_state = f.bytes()?;
                 Ok(())
             }
-            4 => read_attribute(f.bytes()?, attributes),
+            4 => read_attribute(f.bytes()?, attributes, memory),
             _ => Ok(()),
         };
         match step {
