@@ -156,3 +156,29 @@ def test_parquet_is_read_by_row_groups_and_columns(db, server, compression):
     assert db.one(f"SELECT max(n) FROM {file}", max_memory_usage=20_000_000) == rows - 1
     assert refused(db, f"SELECT max(s) FROM {file}") == 117
     path.unlink()
+
+
+def test_a_row_group_of_parquet_is_read_when_its_turn_comes(db, server):
+    path, rows = server.data / "user_files" / "late.parquet", 100_000
+    texts = pa.Array.from_buffers(pa.binary(1000), rows, [None, pa.py_buffer(random.randbytes(1000 * rows))]).cast(pa.binary())
+    path.parent.mkdir(exist_ok=True)
+    pq.write_table(pa.table({"s": texts}), path, row_group_size=2000, use_dictionary=False, write_page_checksum=True)
+    with open(path, "r+b") as damaged:
+        damaged.seek(pq.read_metadata(path).row_group(49).column(0).data_page_offset + 100_000)
+        damaged.write(b"\xff" * 20)
+    assert db.one(f"SELECT CRC32(s) FROM file('{path.name}') LIMIT 1") == zlib.crc32(texts[0].as_py())
+    assert refused(db, f"SELECT max(s) FROM file('{path.name}')") == 117
+    path.unlink()
+
+
+def test_row_groups_of_parquet_of_any_sizes(db, server):
+    path, first = server.data / "user_files" / "uneven.parquet", 0
+    path.parent.mkdir(exist_ok=True)
+    schema = pa.schema({"n": pa.int64(), "a": pa.list_(pa.int64())})
+    with pq.ParquetWriter(path, schema) as writer:
+        for rows in [0, 70_000, 0, *[1, 0, 30] * 100, 70_000, 5, 0]:
+            numbers = range(first, first := first + rows)
+            writer.write_table(pa.table([numbers, [[n] * (n % 3) for n in numbers]], schema=schema))
+    sums = "count(), countIf(n = _row_number AND arraySum(a) = n * (n % 3))"
+    assert db.rows(f"SELECT {sums} FROM file('{path.name}', Parquet, 'n Int64, a Array(Int64)')") == [[first, first]]
+    path.unlink()

@@ -9,7 +9,7 @@ use super::parquet_thrift::{Compact, DEPTH, FILE, Item, PAGE_HEADER};
 use olly_types::{Code, Error, Result, Type, limits};
 use parquet::arrow::ProjectionMask;
 use parquet::basic::{Compression, ConvertedType, Type as Physical};
-use parquet::file::metadata::{ColumnChunkMetaData, ParquetMetaData};
+use parquet::file::metadata::{ColumnChunkMetaData, RowGroupMetaData};
 use parquet::schema::types::ColumnDescriptor;
 use std::ops::Range;
 
@@ -28,6 +28,9 @@ const WIDE_NESTED: usize = 256 << 20;
 /// What the decoders of a column take however small its pages are, and with a context of Zstandard (measured: 24 KiB).
 const DECODERS: usize = 8 << 10;
 const ZSTD_DECODERS: usize = 32 << 10;
+/// Bytes of row groups that are read together, and what each of their columns counts for beside its own.
+const TOGETHER: usize = 1 << 20;
+const OF_A_COLUMN: usize = 128;
 
 const MAGIC: &[u8] = b"PAR1";
 
@@ -110,7 +113,46 @@ fn check_schema(c: &mut Compact<'_>, schema: Item) -> Result<usize> {
     Ok(paths)
 }
 
-/// What the headers of a file's pages say, of the columns that are read.
+/// The columns of a row group that are `read`.
+pub(super) fn columns_of<'a>(
+    group: &'a RowGroupMetaData,
+    read: &'a ProjectionMask,
+) -> impl Iterator<Item = &'a ColumnChunkMetaData> {
+    group.columns().iter().enumerate().filter(move |(leaf, _)| read.leaf_included(*leaf)).map(|(_, column)| column)
+}
+
+/// The row groups of a file of this length as they are read: each by itself, and small ones together up to the rows of a `batch`.
+///
+/// # Errors
+/// 117 for columns that lie outside of the file, or in each other.
+pub(super) fn runs_of(
+    groups: &[RowGroupMetaData],
+    read: &ProjectionMask,
+    file: usize,
+    batch: usize,
+) -> Result<Vec<Range<usize>>> {
+    let mut runs: Vec<Range<usize>> = Vec::new();
+    let (mut left, mut rows, mut bytes) = (file, 0usize, 0usize);
+    for (at, group) in groups.iter().enumerate() {
+        let mut own = 0;
+        for column in columns_of(group, read) {
+            let length = range_of(column, file)?.len();
+            left = left.checked_sub(length).ok_or_else(|| bad("columns lie in each other"))?;
+            own += length + OF_A_COLUMN;
+        }
+        (rows, bytes) = (rows.saturating_add(group.num_rows() as usize), bytes + own);
+        match runs.last_mut() {
+            Some(run) if rows <= batch && bytes <= TOGETHER => run.end += 1,
+            _ => {
+                runs.push(at..at + 1);
+                (rows, bytes) = (group.num_rows() as usize, own);
+            }
+        }
+    }
+    Ok(runs)
+}
+
+/// What the headers of the pages of some row groups say, of the columns that are read.
 #[derive(Default)]
 pub(super) struct Sizes {
     /// Bytes of the largest, unpacked.
@@ -127,16 +169,15 @@ pub(super) struct Sizes {
 /// 117 for pages that lie outside of the file, are damaged, lack rows, or unpack to more than the bounds.
 pub(super) fn check_pages(
     file: &ParquetFile,
-    metadata: &ParquetMetaData,
+    groups: &[RowGroupMetaData],
     read: &ProjectionMask,
     verify: bool,
 ) -> Result<Sizes> {
-    let (mut sizes, mut left) = (Sizes::default(), file.size);
-    for group in metadata.row_groups() {
+    let mut sizes = Sizes::default();
+    for group in groups {
         let mut decoders = 0;
-        for (_, column) in group.columns().iter().enumerate().filter(|(leaf, _)| read.leaf_included(*leaf)) {
+        for column in columns_of(group, read) {
             let chunk = file.get(range_of(column, file.size)?)?;
-            left = left.checked_sub(chunk.len()).ok_or_else(|| bad("columns lie in each other"))?;
             let nested = column.column_descr().max_rep_level() > 0;
             let (mut c, mut largest, mut values, mut of_a_word) = (Compact::new(&chunk), 0, 0usize, 0);
             while !c.bytes.is_empty() {

@@ -9,6 +9,7 @@ use olly_types::Result;
 use olly_types::budget::Reservation;
 use parquet::errors::{ParquetError, Result as Parquet};
 use parquet::file::reader::{ChunkReader, Length};
+use std::collections::HashMap;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -47,6 +48,16 @@ impl ParquetFile {
             Ok(Bytes::from_owner(Reserved { bytes, _held: held }))
         };
         ParquetFile { size, read: Arc::new(read) }
+    }
+
+    /// The same file, of which these parts are read now, and not again.
+    pub(super) fn keeping(&self, parts: Vec<Range<usize>>) -> Result<ParquetFile> {
+        let (file, mut kept) = (self.clone(), HashMap::new());
+        for part in parts {
+            kept.insert(part.clone(), self.get(part)?);
+        }
+        let read = move |range: Range<usize>| kept.get(&range).cloned().map_or_else(|| file.get(range), Ok);
+        Ok(ParquetFile { size: self.size, read: Arc::new(read) })
     }
 
     /// As many of these bytes as it has.

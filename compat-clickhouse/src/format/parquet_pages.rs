@@ -19,6 +19,7 @@ use parquet::errors::{ParquetError, Result as Parquet};
 use parquet::file::metadata::{ParquetMetaData, RowGroupMetaData};
 use parquet::file::serialized_reader::SerializedPageReader;
 use parquet::schema::types::ColumnDescPtr;
+use std::ops::Range;
 use std::sync::Arc;
 
 /// Texts of one page whose lengths stand before them.
@@ -28,7 +29,7 @@ const DECIMAL: u64 = 32;
 /// The Julian day of 1970-01-01.
 const EPOCH: i128 = 2_440_588;
 
-/// The memory of a file's pages.
+/// The memory of the pages of a [`Source`].
 #[derive(Default)]
 pub(super) struct Meter {
     memory: Option<Reservation>,
@@ -65,25 +66,32 @@ impl Meter {
     }
 }
 
-/// All pages of a file.
+/// All pages of some row groups.
 #[derive(Clone)]
 pub(super) struct Source {
     pub file: ParquetFile,
     pub metadata: Arc<ParquetMetaData>,
+    pub groups: Range<usize>,
     pub meter: Arc<Mutex<Meter>>,
     /// Of a batch.
     pub rows: usize,
 }
 
+impl Source {
+    fn groups(&self) -> &[RowGroupMetaData] {
+        self.metadata.row_groups().get(self.groups.clone()).unwrap_or_default()
+    }
+}
+
 impl RowGroups for Source {
     fn num_rows(&self) -> usize {
-        self.metadata.row_groups().iter().map(|group| group.num_rows() as usize).fold(0, usize::saturating_add)
+        self.groups().iter().map(|group| group.num_rows() as usize).fold(0, usize::saturating_add)
     }
     fn column_chunks(&self, column: usize) -> Parquet<Box<dyn PageIterator>> {
         Ok(Box::new(Chunks { source: self.clone(), column, group: 0 }))
     }
     fn row_groups(&self) -> Box<dyn Iterator<Item = &RowGroupMetaData> + '_> {
-        Box::new(self.metadata.row_groups().iter())
+        Box::new(self.groups().iter())
     }
     fn metadata(&self) -> &ParquetMetaData {
         &self.metadata
@@ -122,7 +130,7 @@ impl Chunks {
 impl Iterator for Chunks {
     type Item = Parquet<Box<dyn PageReader>>;
     fn next(&mut self) -> Option<Self::Item> {
-        let group = self.source.metadata.row_groups().get(self.group)?;
+        let group = self.source.groups().get(self.group)?;
         self.group += 1;
         Some(self.open(group))
     }

@@ -1,12 +1,12 @@
 //! Parquet, read: the footer stands at the end, so a file that is sent is held whole, of the query's memory; of one on the disk a
-//! row group's columns are. Rows come batch by batch.
+//! row group's columns are, which are read once. Rows come batch by batch.
 
 use super::FormatOptions;
 use super::arrow_columns::Wanted;
 use super::arrow_import::{MARK, TIME, UUID};
 use super::arrow_read::whole;
 use super::panics::guarded;
-use super::parquet_bounds::{bad, check_footer, check_pages, ends, fixed_width};
+use super::parquet_bounds::{bad, check_footer, check_pages, columns_of, ends, fixed_width, range_of, runs_of};
 use super::parquet_file::ParquetFile;
 use super::parquet_pages::{Meter, Source};
 use crate::block::Block;
@@ -17,10 +17,11 @@ use bytes::Bytes;
 use olly_types::{Result, Type, limits};
 use parking_lot::Mutex;
 use parquet::arrow::arrow_reader::{ArrowReaderMetadata, ArrowReaderOptions, ParquetRecordBatchReader, RowGroups};
-use parquet::arrow::{ProjectionMask, parquet_to_arrow_field_levels, parquet_to_arrow_schema};
+use parquet::arrow::{FieldLevels, ProjectionMask, parquet_to_arrow_field_levels, parquet_to_arrow_schema};
 use parquet::basic::{ConvertedType, LogicalType, Type as Physical};
 use parquet::file::metadata::ParquetMetaData;
 use parquet::schema::types::{SchemaDescriptor, Type as Node, TypePtr};
+use std::ops::Range;
 use std::sync::Arc;
 
 /// Reads record batches.
@@ -33,10 +34,27 @@ pub struct ParquetReader {
 }
 
 struct Rows {
-    batches: ParquetRecordBatchReader,
+    file: ParquetFile,
+    metadata: Arc<ParquetMetaData>,
+    mask: ProjectionMask,
+    levels: FieldLevels,
     /// The columns that are read, as the file describes them: Arrow's fields, with UUIDs and times of day marked.
     fields: Vec<FieldRef>,
-    /// A file that was sent, the footer, the decoders, and a page that is being unpacked.
+    /// A file that was sent, and the footer.
+    held: usize,
+    /// Rows and bytes of a batch at most.
+    most: (usize, usize),
+    /// Checksums are still to be looked at.
+    verify: bool,
+    /// The row groups that are still to come, and those at hand.
+    ahead: std::vec::IntoIter<Range<usize>>,
+    run: Option<Run>,
+}
+
+/// Row groups that are read together.
+struct Run {
+    batches: ParquetRecordBatchReader,
+    /// The decoders, and a page that is being unpacked.
     held: usize,
     meter: Arc<Mutex<Meter>>,
 }
@@ -45,7 +63,7 @@ struct Rows {
 const VALUES: usize = 1 << 20;
 /// Rows of one batch: ClickHouse's `input_format_parquet_max_block_size`.
 const ROWS: usize = 65_409;
-/// Bytes of one batch, if its rows are of the file's average size.
+/// Bytes of one batch, if its rows are of the average size of their row group.
 const BYTES: usize = 32 << 20;
 /// The same of a file on the disk, of which several batches are on their way at once, each beside its pages.
 const BYTES_OF_DISK: usize = 4 << 20;
@@ -75,26 +93,55 @@ impl ParquetReader {
                 let ends = ends(&file)?.unwrap_or_default();
                 let held = sent + check_footer(&ends)?;
                 input.keep(held)?;
-                let meter = Meter::new(input.memory(), input.cancel());
-                let bytes = (held, if sent > 0 { BYTES } else { BYTES_OF_DISK });
                 let (verify, wanted) = (self.verify, &self.wanted);
                 let rows = guarded(|| {
-                    open(file, Footer::of(ends.into())?, bytes, meter, verify, |name| wanted.may_need(name))
+                    open(file, Footer::of(ends.into())?, held, sent > 0, verify, |name| wanted.may_need(name))
                 })?;
                 self.rows.insert(rows)
             }
         };
-        let Rows { batches, fields, held, meter } = rows;
-        let mut room = BlockMemory::new(input);
-        room.take(*held)?;
-        guarded(|| {
-            let Some(batch) = batches.next() else { return Ok(None) };
-            let mut meter = meter.lock();
-            let batch = batch.map_err(|e| meter.failure.take().unwrap_or_else(|| bad(e)))?;
-            let block = self.wanted.block(&described(&batch, fields)?, meter.taken(), room)?;
-            meter.release()?;
-            Ok(Some(block))
-        })
+        loop {
+            if let Some(Run { batches, held, meter }) = &mut rows.run {
+                let mut room = BlockMemory::new(input);
+                room.take(rows.held + *held)?;
+                let (wanted, fields) = (&self.wanted, &rows.fields);
+                let block = guarded(|| {
+                    let Some(batch) = batches.next() else { return Ok(None) };
+                    let mut meter = meter.lock();
+                    let batch = batch.map_err(|e| meter.failure.take().unwrap_or_else(|| bad(e)))?;
+                    let block = wanted.block(&described(&batch, fields)?, meter.taken(), room)?;
+                    meter.release()?;
+                    Ok(Some(block))
+                })?;
+                if block.is_some() {
+                    return Ok(block);
+                }
+            }
+            // Its memory is for the next.
+            rows.run = None;
+            let Some(groups) = rows.ahead.next() else { return Ok(None) };
+            let meter = Meter::new(input.memory(), input.cancel());
+            rows.run = Some(guarded(|| rows.begin(groups, meter))?);
+        }
+    }
+}
+
+impl Rows {
+    /// Reads the columns of these row groups. No page is decoded yet.
+    fn begin(&self, groups: Range<usize>, meter: Meter) -> Result<Run> {
+        let own = self.metadata.row_groups().get(groups.clone()).unwrap_or_default();
+        let columns = own.iter().flat_map(|group| columns_of(group, &self.mask));
+        let parts = columns.map(|column| range_of(column, self.file.size)).collect::<Result<Vec<_>>>()?;
+        let file = self.file.keeping(parts)?;
+        let sizes = check_pages(&file, own, &self.mask, self.verify)?;
+        let (rows, bytes) = self.most;
+        let (metadata, meter) = (Arc::clone(&self.metadata), Arc::new(Mutex::new(meter)));
+        let mut source = Source { file, metadata, groups, meter, rows };
+        let of_a_row = sizes.values / source.num_rows().max(1);
+        source.rows = rows.min(source.num_rows()).min((bytes / of_a_row.max(1)).max(1));
+        let batches =
+            ParquetRecordBatchReader::try_new_with_row_groups(&self.levels, &source, source.rows, None).map_err(bad)?;
+        Ok(Run { batches, held: sizes.largest + sizes.decoders, meter: source.meter })
     }
 }
 
@@ -122,12 +169,12 @@ impl Footer {
     }
 }
 
-/// `held`: the memory of the file and its footer; `of_a_batch`: as [`BYTES`]. No page is decoded yet.
+/// `held`: the memory of the file and its footer. `is_whole`: all of it is in memory.
 fn open(
     file: ParquetFile,
     Footer { metadata, ref schema, viewed }: Footer,
-    (held, of_a_batch): (usize, usize),
-    meter: Meter,
+    held: usize,
+    is_whole: bool,
     verify: bool,
     is_needed: impl Fn(&str) -> bool,
 ) -> Result<Rows> {
@@ -138,21 +185,19 @@ fn open(
         || nodes.iter().zip(viewed.iter()).enumerate().filter(|(_, (node, _))| needs_none || is_needed(node.name()));
     let fields: Vec<FieldRef> = read().map(|(_, (node, f))| marked(node, f)).collect();
     let mask = ProjectionMask::roots(schema, read().map(|(at, _)| at));
-    let sizes = check_pages(&file, &metadata, &mask, verify)?;
-    let levels = parquet_to_arrow_field_levels(schema, mask, Some(&viewed)).map_err(bad)?;
+    let levels = parquet_to_arrow_field_levels(schema, mask.clone(), Some(&viewed)).map_err(bad)?;
     let fixed: usize = schema.columns().iter().map(|c| fixed_width(c)).sum();
     let Some(fit) = Some(limits::ROW_BYTES as usize / fixed.max(1)).filter(|rows| *rows > 0) else {
         return Err(bad(format!("rows of {fixed} bytes")));
     };
     let rows = (VALUES / schema.num_columns().max(1)).clamp(256, ROWS).min(fit);
-    let told = metadata.file_metadata().num_rows() as usize;
-    let mut source = Source { file, metadata, meter: Arc::new(Mutex::new(meter)), rows };
-    let of_a_row = sizes.values / source.num_rows().max(1);
-    // A footer may say 0 of groups that have rows, and a batch of 0 rows would be the end.
-    source.rows = rows.min(told.max(source.num_rows())).min((of_a_batch / of_a_row.max(1)).max(1));
-    let batches =
-        ParquetRecordBatchReader::try_new_with_row_groups(&levels, &source, source.rows, None).map_err(bad)?;
-    Ok(Rows { batches, fields, held: held + sizes.largest + sizes.decoders, meter: source.meter })
+    let ahead = runs_of(metadata.row_groups(), &mask, file.size, rows)?.into_iter();
+    // An INSERT of a file that came damaged stores none of its rows.
+    if is_whole {
+        check_pages(&file, metadata.row_groups(), &mask, verify)?;
+    }
+    let (most, verify) = ((rows, if is_whole { BYTES } else { BYTES_OF_DISK }), verify && !is_whole);
+    Ok(Rows { file, metadata, mask, levels, fields, held, most, verify, ahead, run: None })
 }
 
 /// Texts as bytes: the library refuses those that are no UTF-8, and ClickHouse calls any String a text.
