@@ -167,11 +167,18 @@ def of_pages(pages, codec, rows, columns=1, groups=(), leaf=b"\x15\x02\x25\x00\x
     return with_footer(b"\x15\x02\x19\xfc" + schema + n + b"\x19\x1c\x19\xfc" + varint(columns) + chunks + length + n + b"\x00\x00", pages * columns)
 
 
-def null_decimals(n):
-    """One array of so many."""
-    levels = b"".join(struct.pack("<I", len(runs)) + runs for runs in (b"\x02\x00" + long(n - 1) + b"\x01", long(n) + b"\x01"))
+def null_elements(n, pages=1, leaf=b"\x15\x02\x25\x02\x18\x01e\x00"):
+    """One array of so many in each of its pages."""
+    def page(first):
+        levels = b"".join(struct.pack("<I", len(runs)) + runs for runs in (b"\x02" + first + long(n - 1) + b"\x01", long(n) + b"\x01"))
+        return page_of(levels, len(levels), n)
+
     groups = b"\x35\x00\x18\x01a\x15\x02\x15\x06\x00", b"\x35\x04\x18\x04list\x15\x02\x00"
-    return of_pages(page_of(levels, len(levels), n), 0, 1, groups=groups, leaf=b"\x15\x02\x25\x02\x18\x01e\x25\x0a\x15\x00\x15\x12\x00")
+    return of_pages(page(b"\x00") + page(b"\x01") * (pages - 1), 0, 1, groups=groups, leaf=leaf)
+
+
+def null_decimals(n):
+    return null_elements(n, leaf=b"\x15\x02\x25\x02\x18\x01e\x25\x0a\x15\x00\x15\x12\x00")
 
 
 # Eight zeros in two blocks, under a window of 16 MiB.
@@ -269,6 +276,32 @@ def test_a_long_array_in_the_key_is_routed_within_memory(shared):
     items = pa.array(numpy.zeros(20_000_000, "u1"))
     body = ipc(pa.ListArray.from_arrays([0] * 70_000 + [len(items)], items))
     assert ending(shared, "INSERT INTO keyed FORMAT ArrowStream", body) in {TOO_LARGE, NO_MEMORY}
+
+
+# name: the column's type, a body whose values alone just fit into a query's memory, a body that is read
+GROWING = {
+    "prefixes": ("String", lambda: prefixed(260, 1_000_000), lambda: prefixed(20, 1_000_000)),
+    "an array of many pages": ("Array(Nullable(Int32))", lambda: null_elements(1_000_000, 32), lambda: null_elements(50_000, 20)),
+}
+
+
+@pytest.mark.parametrize("name", GROWING)
+def test_buffers_of_parquet_have_room_to_grow(own, name):
+    ty, large, smaller = GROWING[name]
+    server = own("--memory", f"{BUDGET_MIB}MiB").start()
+    server.query(f"CREATE TABLE t (a {ty}) ENGINE = Null")
+    before = server.peak_mib()
+    assert ending(server, "INSERT INTO t FORMAT Parquet", large()) == NO_MEMORY
+    assert server.peak_mib() - before < BUDGET_MIB // 2 * 1.4
+    assert ending(server, "INSERT INTO t FORMAT Parquet", smaller()) is TAKEN
+
+
+@pytest.mark.parametrize("version", ["1.0", "2.0"])
+def test_long_prefixes_are_read_in_short_batches(shared, version):
+    texts = pa.chunked_array([pa.array(["x" * 5000] * 1000)] * 60)
+    body = parquet(texts, use_dictionary=False, column_encoding="DELTA_BYTE_ARRAY", data_page_version=version)
+    shared.query("CREATE OR REPLACE TABLE t (a String) ENGINE = Null")
+    assert ending(shared, "INSERT INTO t FORMAT Parquet", body) is TAKEN
     assert shared.peak_mib() <= PEAK_MIB
 
 

@@ -33,6 +33,8 @@ const TOGETHER: usize = 1 << 20;
 const OF_A_COLUMN: usize = 128;
 
 const MAGIC: &[u8] = b"PAR1";
+/// The number of that encoding.
+const DELTA_BYTE_ARRAY: i64 = 7;
 
 pub(super) fn bad(e: impl std::fmt::Display) -> Error {
     Error::new(Code::IncorrectData, format!("Error while reading Parquet data: {e}"))
@@ -159,6 +161,8 @@ pub(super) struct Sizes {
     pub largest: usize,
     /// Bytes of all values once they are read, roughly.
     pub values: usize,
+    /// Some are texts with prefixes, which may be any longer than that.
+    pub has_prefixes: bool,
     /// Bytes of the decoders of one row group.
     pub decoders: usize,
 }
@@ -193,6 +197,7 @@ pub(super) fn check_pages(
                     let unpacked = page.size.max(page.values * of_a_word);
                     let beside = page.values * of_nested(column.column_descr());
                     sizes.values = sizes.values.saturating_add(unpacked + beside);
+                    sizes.has_prefixes |= page.has_prefixes && fixed_width(column.column_descr()) == 0;
                 }
             }
             // The library ends where the pages do, whatever rows the group has.
@@ -259,6 +264,7 @@ pub(super) struct Header<'a> {
     pub size: usize,
     values: usize,
     is_dictionary: bool,
+    has_prefixes: bool,
     /// CRC-32 of `stored`.
     checksum: Option<u32>,
     /// All bytes behind its header.
@@ -289,6 +295,7 @@ impl<'a> Header<'a> {
                 }
                 c.fields(item, |c, field, item| match (id, field) {
                     (_, 1) => c.size().map(|n| page.values = page.values.max(n)),
+                    (5, 2) | (8, 4) => c.int().map(|n| page.has_prefixes = n == DELTA_BYTE_ARRAY),
                     (8, 5) => c.size().map(|n| levels[0] = n),
                     (8, 6) => c.size().map(|n| levels[1] = n),
                     (8, 7) => {

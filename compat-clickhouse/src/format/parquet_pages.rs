@@ -1,7 +1,8 @@
 //! Parquet's pages on their way to the library's decoders.
 //!
 //! Invariant: a page unpacks to no more than its header says, and what will be made of it is reserved before it is decoded. It
-//! stays so while it is read, and until the batch is out whose texts are views of it.
+//! stays so while it is read, and until the batch is out whose texts are views of it. A buffer that grows is there twice while it is
+//! moved: the library fills one column after the other, so there is room for the largest once more.
 
 use super::arrow_read::unpacks_beyond;
 use super::parquet_bounds::{Header, bad, fixed_width, of_nested, range_of, width};
@@ -26,8 +27,23 @@ use std::sync::Arc;
 const TEXTS: u64 = 1 << 25;
 /// Bytes of the widest decimal.
 const DECIMAL: u64 = 32;
+/// Bytes of one level of an element of an array, and of both.
+const LEVEL: usize = 2;
+const LEVELS: usize = 2 * LEVEL;
+/// What the buffer for the texts of a page with prefixes begins with.
+const FIRST_BUFFER: usize = 4096;
 /// The Julian day of 1970-01-01.
 const EPOCH: i128 = 2_440_588;
+
+/// The memory of a page, and of what is made of it.
+#[derive(Clone, Copy, Default)]
+struct Cost {
+    bytes: usize,
+    /// Of these, the largest buffer that doubles on its way.
+    doubling: usize,
+    /// Its values, where they are those of arrays.
+    elements: usize,
+}
 
 /// The memory of the pages of a [`Source`].
 #[derive(Default)]
@@ -36,8 +52,17 @@ pub(super) struct Meter {
     /// A batch may have millions of pages, which take time and no memory.
     cancel: CancelToken,
     taken: usize,
-    /// Of that, the pages that were read to their end.
+    /// Of that, the pages that were read to their end, and their elements.
     passed: usize,
+    elements: usize,
+    /// The column at hand, and those of the elements that are its own: each further page moves them to a longer buffer.
+    gathered: (usize, usize),
+    /// The most that this has moved for the batch at hand.
+    moved: usize,
+    /// The largest [`Cost::doubling`]: a page may serve many batches.
+    doubling: usize,
+    /// The levels of the batch before, which the library keeps until it has the next.
+    levels: usize,
     /// The library hands on only the text of an error.
     pub failure: Option<Error>,
 }
@@ -47,22 +72,42 @@ impl Meter {
         Meter { memory, cancel, ..Meter::default() }
     }
 
-    pub fn taken(&self) -> usize {
-        self.taken
-    }
-
-    fn resize(&mut self, bytes: usize) -> Result<()> {
+    fn reserve(&mut self) -> Result<()> {
+        let bytes = self.taken.saturating_add(self.moved + self.doubling + self.levels);
         if let Some(memory) = &mut self.memory {
             memory.resize(bytes as u64)?;
         }
-        self.taken = bytes;
         Ok(())
+    }
+
+    /// A page of a column was read to its end.
+    fn pass(&mut self, column: usize, page: Cost) {
+        let before = if self.gathered.0 == column { self.gathered.1 } else { 0 };
+        self.gathered = (column, before + page.elements);
+        self.passed += page.bytes;
+        self.elements += page.elements;
+    }
+
+    /// The next page of the column at hand, whose values have this `width`.
+    fn take(&mut self, page: Cost, width: usize) -> Result<()> {
+        self.cancel.check()?;
+        self.taken = self.taken.saturating_add(page.bytes);
+        self.moved = self.moved.max(self.gathered.1 * (width + LEVELS));
+        self.doubling = self.doubling.max(page.doubling);
+        self.reserve()
+    }
+
+    /// A batch is decoded; gives the memory that its arrays are parts of.
+    pub fn decoded(&mut self) -> Result<usize> {
+        (self.gathered, self.moved, self.levels) = ((0, 0), 0, 0);
+        self.reserve().map(|()| self.taken)
     }
 
     /// A batch is out.
     pub fn release(&mut self) -> Result<()> {
-        let passed = std::mem::take(&mut self.passed);
-        self.resize(self.taken.saturating_sub(passed))
+        self.taken = self.taken.saturating_sub(std::mem::take(&mut self.passed));
+        self.levels = LEVELS * std::mem::take(&mut self.elements);
+        self.reserve()
     }
 }
 
@@ -118,10 +163,11 @@ impl Chunks {
             ahead,
             codec: chunk.compression(),
             column: chunk.column_descr_ptr(),
+            leaf: self.column,
             rows: *rows,
             meter: Arc::clone(meter),
-            dictionary: 0,
-            data: 0,
+            dictionary: Cost::default(),
+            data: Cost::default(),
         };
         Ok(Box::new(pages))
     }
@@ -149,11 +195,13 @@ struct Pages {
     ahead: Bytes,
     codec: Compression,
     column: ColumnDescPtr,
+    /// Its number.
+    leaf: usize,
     rows: usize,
     meter: Arc<Mutex<Meter>>,
     /// Memory of the dictionary, and of the page at hand.
-    dictionary: usize,
-    data: usize,
+    dictionary: Cost,
+    data: Cost,
 }
 
 impl Pages {
@@ -172,19 +220,17 @@ impl Pages {
         {
             check_times(values.bytes)?;
         }
-        let bytes = page.buffer().len().saturating_add(self.decoded(&page)?);
-        let mut meter = self.meter.lock();
-        meter.cancel.check()?;
-        let all = meter.taken.saturating_add(bytes);
-        meter.resize(all)?;
+        let cost = self.cost(&page)?;
         let place = if page.is_dictionary_page() { &mut self.dictionary } else { &mut self.data };
-        meter.passed += std::mem::replace(place, bytes);
+        let mut meter = self.meter.lock();
+        meter.pass(self.leaf, std::mem::replace(place, cost));
+        meter.take(cost, width(&self.column))?;
         Ok(Some(page))
     }
 
-    /// Memory that the decoders will take for a page, beside a value for each row of a batch.
-    fn decoded(&self, page: &Page) -> Result<usize> {
-        let (column, values) = (&*self.column, page.num_values() as usize);
+    /// A page and what the decoders will take for it, beside a value for each row of a batch.
+    fn cost(&self, page: &Page) -> Result<Cost> {
+        let (column, values, own) = (&*self.column, page.num_values() as usize, page.buffer().len());
         if page.is_dictionary_page() {
             let is_number = column.converted_type() == ConvertedType::DECIMAL
                 || column.logical_type_ref() == Some(&LogicalType::Unknown);
@@ -192,22 +238,31 @@ impl Pages {
                 check_numbers(page.buffer())?;
             }
             // Those of a fixed width stay in the page.
-            return Ok(if fixed_width(column) > 0 { 0 } else { values * width(column) });
+            let words = if fixed_width(column) > 0 { 0 } else { values * width(column) };
+            return Ok(Cost { bytes: own + words, ..Cost::default() });
         }
-        let elements = values * of_nested(column);
+        let is_nested = column.max_rep_level() > 0;
+        let elements = if is_nested { values } else { 0 };
+        // The levels of repetition are gathered piece by piece.
+        let mut cost = Cost { bytes: own + elements * of_nested(column), doubling: elements * LEVEL, elements };
         let has_prefixes = page.encoding() == Encoding::DELTA_BYTE_ARRAY;
         if !has_prefixes && page.encoding() != Encoding::DELTA_LENGTH_BYTE_ARRAY {
-            return Ok(elements);
+            return Ok(cost);
         }
         // The library makes a list of all lengths at once, as long as the page's data says.
-        let (mut c, mut all, mut longest) = (self.behind_levels(page)?, 0usize, 0usize);
+        let (mut c, mut all, mut prefix, mut suffix) = (self.behind_levels(page)?, 0usize, 0usize, 0usize);
         if has_prefixes {
-            lengths(&mut c, values, |prefix| (all, longest) = (all + prefix, longest.max(prefix)))?;
+            lengths(&mut c, values, |length| (all, prefix) = (all + length, prefix.max(length)))?;
         }
-        let texts = lengths(&mut c, values, |_| {})?;
-        // Texts with prefixes are copies.
-        let prefixes = if column.max_rep_level() > 0 { all } else { all.min(longest * self.rows) };
-        Ok(elements + 8 * texts + prefixes + if has_prefixes { c.bytes.len() } else { 0 })
+        cost.bytes += 8 * lengths(&mut c, values, |length| suffix = suffix.max(length))?;
+        if has_prefixes {
+            // Such texts are copies, each made of one more copy of the text before.
+            let (longest, most) = (c.bytes.len().min(prefix + suffix), if is_nested { values } else { self.rows });
+            let copies = (all + c.bytes.len()).min(longest * most);
+            cost.bytes += FIRST_BUFFER + copies + longest;
+            cost.doubling += copies;
+        }
+        Ok(cost)
     }
 
     /// The values of a page.
@@ -234,7 +289,9 @@ impl Pages {
 
 impl Drop for Pages {
     fn drop(&mut self) {
-        self.meter.lock().passed += self.dictionary + self.data;
+        let mut meter = self.meter.lock();
+        meter.pass(self.leaf, self.dictionary);
+        meter.pass(self.leaf, self.data);
     }
 }
 

@@ -63,6 +63,8 @@ struct Run {
 const VALUES: usize = 1 << 20;
 /// Rows of one batch: ClickHouse's `input_format_parquet_max_block_size`.
 const ROWS: usize = 65_409;
+/// The same beside texts with prefixes, whose size is not known before their pages are unpacked.
+const ROWS_OF_PREFIXES: usize = 4096;
 /// Bytes of one batch, if its rows are of the average size of their row group.
 const BYTES: usize = 32 << 20;
 /// The same of a file on the disk, of which several batches are on their way at once, each beside its pages.
@@ -109,7 +111,7 @@ impl ParquetReader {
                     let Some(batch) = batches.next() else { return Ok(None) };
                     let mut meter = meter.lock();
                     let batch = batch.map_err(|e| meter.failure.take().unwrap_or_else(|| bad(e)))?;
-                    let block = wanted.block(&described(&batch, fields)?, meter.taken(), room)?;
+                    let block = wanted.block(&described(&batch, fields)?, meter.decoded()?, room)?;
                     meter.release()?;
                     Ok(Some(block))
                 })?;
@@ -135,6 +137,7 @@ impl Rows {
         let file = self.file.keeping(parts)?;
         let sizes = check_pages(&file, own, &self.mask, self.verify)?;
         let (rows, bytes) = self.most;
+        let rows = if sizes.has_prefixes { rows.min(ROWS_OF_PREFIXES) } else { rows };
         let (metadata, meter) = (Arc::clone(&self.metadata), Arc::new(Mutex::new(meter)));
         let mut source = Source { file, metadata, groups, meter, rows };
         let of_a_row = sizes.values / source.num_rows().max(1);
