@@ -154,8 +154,8 @@ def one_dictionary(columns, buffers):
     return bytes(schema) + first + batch
 
 
-def page_of(data, size, values):
-    return b"\x15\x00\x15" + long(size) + b"\x15" + long(len(data)) + b"\x2c\x15" + long(values) + b"\x15\x00\x15\x06\x15\x06\x00\x00" + data
+def page_of(data, size, values, encoding=0):
+    return b"\x15\x00\x15" + long(size) + b"\x15" + long(len(data)) + b"\x2c\x15" + long(values) + b"\x15" + long(encoding) + b"\x15\x06\x15\x06\x00\x00" + data
 
 
 def of_pages(pages, codec, rows, columns=1, groups=(), leaf=b"\x15\x02\x25\x00\x18\x01a\x00"):
@@ -294,6 +294,16 @@ def test_buffers_of_parquet_have_room_to_grow(own, name):
     assert ending(server, "INSERT INTO t FORMAT Parquet", large()) == NO_MEMORY
     assert server.peak_mib() - before < BUDGET_MIB // 2 * 1.4
     assert ending(server, "INSERT INTO t FORMAT Parquet", smaller()) is TAKEN
+
+
+def test_values_in_a_column_of_the_type_null_are_not_kept(own):
+    rows, server = 60_000_000, own("--memory", f"{BUDGET_MIB}MiB").start()
+    dictionary, keys = b"\x15\x04\x15\x08\x15\x08\x4c\x15\x02\x15\x00\x00\x00" + bytes(4), b"\x01" + long(rows) + b"\x00"
+    body = of_pages(dictionary + page_of(keys, len(keys), rows, 8), 0, rows, leaf=b"\x15\x02\x25\x00\x18\x01a\x6c\xbc\x00\x00\x00")
+    server.query("CREATE TABLE t (a UInt8) ENGINE = Null")
+    before = server.peak_mib()
+    assert ending(server, "INSERT INTO t FORMAT Parquet", body) is TAKEN
+    assert server.peak_mib() - before < 150
 
 
 @pytest.mark.parametrize("version", ["1.0", "2.0"])

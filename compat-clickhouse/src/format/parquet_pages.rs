@@ -14,7 +14,7 @@ use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result};
 use parking_lot::Mutex;
 use parquet::arrow::arrow_reader::RowGroups;
-use parquet::basic::{Compression, ConvertedType, Encoding, LogicalType, Type as Physical};
+use parquet::basic::{Compression, ConvertedType, Encoding, Type as Physical};
 use parquet::column::page::{Page, PageIterator, PageMetadata, PageReader};
 use parquet::errors::{ParquetError, Result as Parquet};
 use parquet::file::metadata::{ParquetMetaData, RowGroupMetaData};
@@ -232,9 +232,7 @@ impl Pages {
     fn cost(&self, page: &Page) -> Result<Cost> {
         let (column, values, own) = (&*self.column, page.num_values() as usize, page.buffer().len());
         if page.is_dictionary_page() {
-            let is_number = column.converted_type() == ConvertedType::DECIMAL
-                || column.logical_type_ref() == Some(&LogicalType::Unknown);
-            if is_number && column.physical_type() == Physical::BYTE_ARRAY {
+            if column.converted_type() == ConvertedType::DECIMAL && column.physical_type() == Physical::BYTE_ARRAY {
                 check_numbers(page.buffer())?;
             }
             // Those of a fixed width stay in the page.

@@ -18,7 +18,7 @@ use olly_types::{Result, Type, limits};
 use parking_lot::Mutex;
 use parquet::arrow::arrow_reader::{ArrowReaderMetadata, ArrowReaderOptions, ParquetRecordBatchReader, RowGroups};
 use parquet::arrow::{FieldLevels, ProjectionMask, parquet_to_arrow_field_levels, parquet_to_arrow_schema};
-use parquet::basic::{ConvertedType, LogicalType, Type as Physical};
+use parquet::basic::{ConvertedType, LogicalType};
 use parquet::file::metadata::ParquetMetaData;
 use parquet::schema::types::{SchemaDescriptor, Type as Node, TypePtr};
 use std::ops::Range;
@@ -151,8 +151,7 @@ impl Rows {
 /// The columns that a file, or its [`ends`], describes.
 pub(super) fn fields(file: &[u8]) -> Result<Vec<FieldRef>> {
     check_footer(file)?;
-    let Footer { schema, viewed, .. } = guarded(|| Footer::of(Bytes::copy_from_slice(file)))?;
-    Ok(schema.root_schema().get_fields().iter().zip(&viewed).map(|(node, f)| marked(node, f)).collect())
+    guarded(|| Footer::of(Bytes::copy_from_slice(file))).map(|footer| footer.fields)
 }
 
 struct Footer {
@@ -160,6 +159,8 @@ struct Footer {
     schema: SchemaDescriptor,
     /// Its columns as they are read. Texts of a dictionary are not repeated: views of its page.
     viewed: Fields,
+    /// The same as it describes them.
+    fields: Vec<FieldRef>,
 }
 
 impl Footer {
@@ -167,15 +168,17 @@ impl Footer {
         let options = ArrowReaderOptions::new().with_skip_arrow_metadata(true);
         let plain = ArrowReaderMetadata::load(&ends, options).map_err(bad)?;
         let schema = SchemaDescriptor::new(unchecked(&plain.parquet_schema().root_schema_ptr())?);
-        let viewed = parquet_to_arrow_schema(&schema, None).map_err(bad)?.fields().iter().map(viewed).collect();
-        Ok(Footer { metadata: Arc::clone(plain.metadata()), schema, viewed })
+        let viewed: Fields = parquet_to_arrow_schema(&schema, None).map_err(bad)?.fields().iter().map(viewed).collect();
+        let all = schema.root_schema().get_fields().iter().zip(viewed.iter()).zip(plain.schema().fields().iter());
+        let fields = all.map(|((node, field), told)| nulled(&marked(node, field), told)).collect();
+        Ok(Footer { metadata: Arc::clone(plain.metadata()), schema, viewed, fields })
     }
 }
 
 /// `held`: the memory of the file and its footer. `is_whole`: all of it is in memory.
 fn open(
     file: ParquetFile,
-    Footer { metadata, ref schema, viewed }: Footer,
+    Footer { metadata, ref schema, viewed, fields: all }: Footer,
     held: usize,
     is_whole: bool,
     verify: bool,
@@ -185,8 +188,8 @@ fn open(
     // Without any column there would be no rows.
     let needs_none = !nodes.iter().any(|node| is_needed(node.name()));
     let read =
-        || nodes.iter().zip(viewed.iter()).enumerate().filter(|(_, (node, _))| needs_none || is_needed(node.name()));
-    let fields: Vec<FieldRef> = read().map(|(_, (node, f))| marked(node, f)).collect();
+        || nodes.iter().zip(all.iter()).enumerate().filter(|(_, (node, _))| needs_none || is_needed(node.name()));
+    let fields: Vec<FieldRef> = read().map(|(_, (_, field))| Arc::clone(field)).collect();
     let mask = ProjectionMask::roots(schema, read().map(|(at, _)| at));
     let levels = parquet_to_arrow_field_levels(schema, mask.clone(), Some(&viewed)).map_err(bad)?;
     let fixed: usize = schema.columns().iter().map(|c| fixed_width(c)).sum();
@@ -203,21 +206,31 @@ fn open(
     Ok(Rows { file, metadata, mask, levels, fields, held, most, verify, ahead, run: None })
 }
 
-/// Texts as bytes: the library refuses those that are no UTF-8, and ClickHouse calls any String a text.
+/// Texts as bytes: the library refuses those that are no UTF-8, and ClickHouse calls any String a text. Columns of the
+/// type Null as what they are kept as: its reader of those never lets go of what it has decoded.
 fn unchecked(node: &TypePtr) -> Result<TypePtr> {
     let info = node.get_basic_info();
     let is_text = matches!(info.converted_type(), ConvertedType::UTF8 | ConvertedType::JSON);
+    let is_null = info.logical_type_ref() == Some(&LogicalType::Unknown);
     Ok(match &**node {
         Node::GroupType { fields, .. } => {
             let fields = fields.iter().map(unchecked).collect::<Result<Vec<_>>>()?;
             Arc::new(Node::GroupType { basic_info: info.clone(), fields })
         }
-        Node::PrimitiveType { physical_type: Physical::BYTE_ARRAY, .. } if is_text => {
-            let bytes = Node::primitive_type_builder(info.name(), Physical::BYTE_ARRAY);
-            Arc::new(bytes.with_repetition(info.repetition()).build().map_err(bad)?)
+        Node::PrimitiveType { physical_type, type_length, .. } if is_text || is_null => {
+            let bare = Node::primitive_type_builder(info.name(), *physical_type).with_length(*type_length);
+            Arc::new(bare.with_repetition(info.repetition()).build().map_err(bad)?)
         }
         Node::PrimitiveType { .. } => Arc::clone(node),
     })
+}
+
+fn inner_fields(ty: &DataType) -> &[FieldRef] {
+    match ty {
+        DataType::List(field) | DataType::Map(field, _) => std::slice::from_ref(field),
+        DataType::Struct(fields) => fields,
+        _ => &[],
+    }
 }
 
 /// A type with its inner fields changed.
@@ -267,16 +280,25 @@ fn marked(node: &TypePtr, field: &FieldRef) -> FieldRef {
     with_type(field, ty)
 }
 
-/// The same values in a type whose fields, at any depth, differ only by what they say of them.
+/// A field with the type Null again wherever the file has `told` that.
+fn nulled(field: &FieldRef, told: &Field) -> FieldRef {
+    if told.data_type() == &DataType::Null {
+        return with_type(field, DataType::Null);
+    }
+    let parts = inner_fields(told.data_type());
+    let ty = inner(field.data_type(), |i, f| parts.get(i).map_or_else(|| Arc::clone(f), |part| nulled(f, part)));
+    with_type(field, ty)
+}
+
+/// The same values in a type whose fields, at any depth, differ only by what they say of them, or by being Null.
 fn retyped(data: ArrayData, ty: &DataType) -> Result<ArrayData> {
     if data.data_type() == ty {
         return Ok(data);
     }
-    let fields = match ty {
-        DataType::List(field) | DataType::Map(field, _) => std::slice::from_ref(field),
-        DataType::Struct(fields) => &**fields,
-        _ => return data.into_builder().data_type(ty.clone()).build().map_err(bad),
-    };
+    if ty == &DataType::Null {
+        return Ok(ArrayData::new_null(ty, data.len()));
+    }
+    let fields = inner_fields(ty);
     let children = data.child_data().iter().zip(fields).map(|(child, f)| retyped(child.clone(), f.data_type()));
     let children = children.collect::<Result<_>>()?;
     data.into_builder().data_type(ty.clone()).child_data(children).build().map_err(bad)
