@@ -15,10 +15,10 @@ from clickhouse_cityhash.cityhash import CityHash128
 from lib.holds import with_processors
 from lib.server import QueryError, Server
 from test_hostile import BUDGET_MIB, DEADLINE, GRACE, PEAK_MIB
-from test_hostile_bodies import NO_MEMORY, TAKEN, TOO_LARGE, varint
+from test_hostile_bodies import DAMAGED, NO_MEMORY, TAKEN, TOO_LARGE, of_pages, page_of, varint
 
 MIB = 1 << 20
-TIMEOUT, TOO_MANY_COLUMNS, NOT_UNPACKED = 159, 161, 271
+TIMEOUT, TOO_MANY_COLUMNS, TOO_DEEP, NOT_UNPACKED = 159, 161, 167, 271
 BAD_ARGUMENTS, MISFIT, MISSING, UNKNOWN_TYPE, NO_PATTERN, NO_STRUCTURE = 36, 44, 48, 50, 427, 636
 
 
@@ -216,6 +216,7 @@ def packet(kind, name, *columns):
     return bytes([kind]) + sized(name) + frame(b"\x00" + varint(len(columns)) + b"\x00" + heads)
 
 
+HELLO = b"\x00" + sized(b"test") + b"\x01\x01" + varint(54_460) + sized(b"") + sized(b"default") + sized(b"")
 QUERY = b"\x01\x00\x00\x00\x00\x02\x01" + sized(b"SELECT 1") + b"\x00"
 # name: what comes first, what is repeated, how often
 PACKETS = {
@@ -231,13 +232,60 @@ def test_names_in_packets_count_as_memory(shared, name):
     first, make, times = PACKETS[name]
     piece = make()
     with socket.create_connection(("127.0.0.1", shared.port("clickhouse-native")), timeout=120) as peer:
-        peer.sendall(b"\x00" + sized(b"test") + b"\x01\x01" + varint(54_460) + sized(b"") + sized(b"default") + sized(b""))
+        peer.sendall(HELLO)
         assert peer.recv(4096)[0] == 0
         peer.sendall(b"\x00" + first)
         for _ in range(times):
             peer.sendall(piece)
         assert peer.recv(4096)[:5] == b"\x02" + struct.pack("<I", NO_MEMORY)
     assert shared.peak_mib() <= PEAK_MIB
+
+
+def deep_type(depth):
+    return b"Array(" * depth + b"Int8" + b")" * depth
+
+
+def deep_parquet(depth):
+    """Each group is a list of structs."""
+    levels = (struct.pack("<I", 2) + b"\x02\x00") * 2
+    return of_pages(page_of(levels, len(levels), 1), 0, 1, groups=[b"\x35\x04\x18\x01a\x15\x02\x00"] * depth)
+
+
+def deep_arrow(depth, new):
+    """A schema alone: pyarrow writes no rows that are so deep."""
+    ty, out = pa.int8(), pa.BufferOutputStream()
+    for _ in range(depth):
+        ty = pa.list_(ty)
+    new(out, pa.schema({"a": ty})).close()
+    return out.getvalue().to_pybytes()
+
+
+# format: data of a depth, a depth that is decoded, one that is not, and why
+DEEP = {
+    "Parquet": (deep_parquet, 99, 15_000, DAMAGED),
+    "Arrow": (lambda depth: deep_arrow(depth, pa.ipc.new_file), 55, 500, DAMAGED),
+    "ArrowStream": (lambda depth: deep_arrow(depth, pa.ipc.new_stream), 55, 500, DAMAGED),
+    "Native": (lambda depth: native(1, (deep_type(depth), bytes(8))), 64, 9000, TOO_DEEP),
+}
+
+
+@pytest.mark.parametrize("form", DEEP)
+def test_a_deep_schema_overflows_no_stack(shared, form):
+    make, most, beyond, end = DEEP[form]
+    shared.query("CREATE OR REPLACE TABLE t (a String) ENGINE = Null")
+    assert ending(shared, f"INSERT INTO t FORMAT {form}", zstd(make(beyond))) == end
+    # Its type may be too deep for what follows.
+    assert ending(shared, f"INSERT INTO t FORMAT {form}", zstd(make(most))) != DAMAGED
+    assert ending(shared, "", zstd(f"SELECT * FROM format({form}, unhex('{make(most).hex()}'))".encode())) != DAMAGED
+    assert shared.query("SELECT 1") == "1\n"
+
+
+def test_a_deep_type_in_a_packet_overflows_no_stack(shared):
+    with socket.create_connection(("127.0.0.1", shared.port("clickhouse-native")), timeout=120) as peer:
+        peer.sendall(HELLO)
+        assert peer.recv(4096)[0] == 0
+        peer.sendall(b"\x00" + QUERY + packet(2, b"t", (b"a", deep_type(9000))))
+        assert peer.recv(4096)[:5] == b"\x02" + struct.pack("<I", TOO_DEEP)
 
 
 def field(number, data=b""):
