@@ -10,7 +10,7 @@ use crate::expr::internal;
 use crate::plan::lower::schema_of;
 use crate::plan::udf::{from_df, to_df};
 use crate::plan::{Batches, Col, Made, NextBatch};
-use arrow::array::{RecordBatch, RecordBatchOptions};
+use arrow::array::{ArrayRef, RecordBatch, RecordBatchOptions};
 use arrow::datatypes::SchemaRef;
 use async_trait::async_trait;
 use datafusion::catalog::{Session, TableProvider};

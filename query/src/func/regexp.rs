@@ -12,6 +12,7 @@ use regex_automata::{Anchored, Input, PatternID, meta};
 use regex_syntax::hir::{Hir, HirKind};
 use std::cell::Cell;
 use std::ops::Range;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 /// Most bytes of a compiled pattern.
@@ -37,6 +38,7 @@ pub struct Reading {
 /// A clone has a memory of its own for its searches. These fail as [`meter::tick`] does.
 #[derive(Clone, Debug)]
 pub struct Regex {
+    pattern: Arc<str>,
     usual: meta::Regex,
     width: usize,
     /// None where the pattern is [`NARROW`].
@@ -92,8 +94,14 @@ impl Regex {
         // Of plain texts, however many, a search is at no more places than the longest has.
         let is_list = matches!(hir.kind(), HirKind::Alternation(_)) && hir.properties().is_alternation_literal();
         let width = hir.properties().maximum_len().filter(|_| is_list).unwrap_or_else(|| width(&hir));
-        let stepped = (width > NARROW).then(|| Box::new(Stepped::new(pattern, syntax, usual.memory_usage())));
-        Ok(Regex { usual, width, stepped })
+        let pattern: Arc<str> = pattern.into();
+        let stepped = (width > NARROW).then(|| Box::new(Stepped::new(&pattern, syntax, usual.memory_usage())));
+        Ok(Regex { pattern, usual, width, stepped })
+    }
+
+    /// What it was compiled of.
+    pub fn as_str(&self) -> &str {
+        &self.pattern
     }
 
     /// How many groups it has, with group 0.
@@ -230,7 +238,7 @@ mod tests {
         let read = re2::to_regex(pattern).unwrap();
         let library = regex::bytes::RegexBuilder::new(&read).dot_matches_new_line(true).build().unwrap();
         let syntax = syntax::Config::new().utf8(false).dot_matches_new_line(true);
-        let stepped = Some(Box::new(Stepped::new(&read, syntax, 0)));
+        let stepped = Some(Box::new(Stepped::new(&read.as_str().into(), syntax, 0)));
         let wide = Regex { width: UNWATCHED, stepped, ..compiled(pattern) };
         for (regex, text) in [&compiled(pattern), &wide].into_iter().flat_map(|r| texts.iter().map(move |t| (r, *t))) {
             assert_eq!(regex.is_match(text).unwrap(), library.is_match(text), "{pattern} in {text:?}");

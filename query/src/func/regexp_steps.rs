@@ -29,7 +29,7 @@ pub(super) struct Stepped {
 
 #[derive(Debug)]
 struct Source {
-    pattern: String,
+    pattern: Arc<str>,
     syntax: syntax::Config,
     /// What the library has compiled it to.
     bytes: usize,
@@ -63,8 +63,8 @@ impl Clone for Stepped {
 
 impl Stepped {
     /// Of a pattern that the library has compiled to so many bytes.
-    pub fn new(pattern: &str, syntax: syntax::Config, bytes: usize) -> Stepped {
-        let source = Source { pattern: pattern.into(), syntax, bytes, automata: OnceLock::new() };
+    pub fn new(pattern: &Arc<str>, syntax: syntax::Config, bytes: usize) -> Stepped {
+        let source = Source { pattern: Arc::clone(pattern), syntax, bytes, automata: OnceLock::new() };
         Stepped { source: Arc::new(source), caches: Default::default() }
     }
 
