@@ -86,6 +86,14 @@ def test_one_search_ends_with_its_query(small, call):
     until(small.is_idle, limit=5, what="the end of the work")
 
 
+@pytest.mark.parametrize("structure, errors", [("'a String', ", 0), ("'a String', ", 10), ("", 0)], ids=["read", "errors allowed", "inferred"])
+def test_a_search_of_the_format_regexp_ends_with_its_query(small, structure, errors):
+    line = f"repeat({MIXED.replace('materialize', '').format(10_000)}, 100)"
+    refused(small, f"SELECT * FROM format(Regexp, {structure}{line})", 159, max_execution_time=1,
+            format_regexp=f"({WIDE[1:-1]})", input_format_allow_errors_num=errors)
+    until(small.is_idle, limit=5, what="the end of the work")
+
+
 def test_many_searches_end_with_their_query(small):
     rows = f"(SELECT substring(mixed, number + 1, 9000) AS s FROM numbers(1000), (SELECT {MIXED.format(10_000)} AS mixed) AS t)"
     refused(small, f"SELECT match(s, {WIDE}) FROM {rows} FORMAT Null", 159, max_execution_time=1)

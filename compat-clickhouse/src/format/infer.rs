@@ -396,7 +396,7 @@ fn found(
             let parser = RegexpParser::new(o).map_err(|e| Error { code: Code::IncorrectData, ..e })?;
             let mut rows = 0;
             while o.infer.looks_on(rows, c.position())
-                && let Some(row) = parser.texts(c)?
+                && let Some(row) = parser.texts(c, &o.infer.cancel)?
             {
                 rows += 1;
                 let counted = Counted::default();

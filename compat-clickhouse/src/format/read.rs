@@ -19,7 +19,7 @@ use crate::codec::native::Framing;
 use crate::input::{Input, at_end};
 use fill::fill;
 use olly_query::engine::InsertSink;
-use olly_query::expr::copies;
+use olly_query::expr::{CancelToken, copies};
 use olly_query::insert::ValuesInput;
 use olly_types::text::{ColumnBuilder, Cursor, Room};
 use olly_types::{Code, Error, Result, Type};
@@ -83,6 +83,8 @@ pub struct Rows {
     swelling: Option<Swelling>,
     /// Where arrays ask for memory while they grow.
     pub(super) room: Room,
+    /// The end of the query that reads them, for a parser that may take long for one.
+    pub(super) cancel: CancelToken,
 }
 
 impl Rows {
@@ -92,8 +94,21 @@ impl Rows {
         let omitted = vec![Vec::new(); columns.len()];
         let mentioned = Vec::new();
         let swelling = builders.iter().any(ColumnBuilder::may_swell).then(Swelling::default);
-        let room = Room::default();
-        Rows { columns, options, names, builders, omitted, mentioned, count: 0, look_at: 1, skipped: 0, swelling, room }
+        let (room, cancel) = (Room::default(), CancelToken::default());
+        Rows {
+            columns,
+            options,
+            names,
+            builders,
+            omitted,
+            mentioned,
+            count: 0,
+            look_at: 1,
+            skipped: 0,
+            swelling,
+            room,
+            cancel,
+        }
     }
 
     /// The room of the block at hand.

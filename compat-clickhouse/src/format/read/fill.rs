@@ -25,6 +25,7 @@ pub(super) async fn fill(
     // The most that the builders had: they keep the room of a row that was taken back.
     let mut made = 0;
     rows.within(Room::new(input.memory()));
+    rows.cancel = input.cancel();
     loop {
         let bytes = input.buffered();
         let mut used = 0;
