@@ -12,6 +12,7 @@ import pyarrow.parquet as pq
 import pytest
 
 from lib.holds import with_processors
+from lib.memory import NOTHING_KEPT
 from lib.server import QueryError, Server
 from test_hostile import BUDGET_MIB, GRACE, PEAK_MIB
 
@@ -288,11 +289,11 @@ GROWING = {
 @pytest.mark.parametrize("name", GROWING)
 def test_buffers_of_parquet_have_room_to_grow(own, name):
     ty, large, smaller = GROWING[name]
-    server = own("--memory", f"{BUDGET_MIB}MiB").start()
+    server = own("--memory", f"{BUDGET_MIB}MiB", env=NOTHING_KEPT).start()
     server.query(f"CREATE TABLE t (a {ty}) ENGINE = Null")
     before = server.peak_mib()
     assert ending(server, "INSERT INTO t FORMAT Parquet", large()) == NO_MEMORY
-    assert server.peak_mib() - before < BUDGET_MIB // 2 * 1.4
+    assert server.peak_mib() - before < BUDGET_MIB // 2
     assert ending(server, "INSERT INTO t FORMAT Parquet", smaller()) is TAKEN
 
 

@@ -95,7 +95,7 @@ def test_a_search_of_the_format_regexp_ends_with_its_query(small, structure, err
 
 
 def test_many_searches_end_with_their_query(small):
-    rows = f"(SELECT substring(mixed, number + 1, 9000) AS s FROM numbers(1000), (SELECT {MIXED.format(10_000)} AS mixed) AS t)"
+    rows = f"(SELECT substring(mixed, number + 1, 9000) AS s FROM numbers(1000) AS n, (SELECT {MIXED.format(10_000)} AS mixed) AS t)"
     refused(small, f"SELECT match(s, {WIDE}) FROM {rows} FORMAT Null", 159, max_execution_time=1)
     until(small.is_idle, limit=10, what="the end of the work")
 
