@@ -37,9 +37,25 @@ pub fn note_first_rows(env: &Arc<QueryEnv>, input: &Plan, order: Expr, rows: usi
     Ok(())
 }
 
-/// Whether `order` follows the key of the table whose rows these are, so that ClickHouse may read them in it and sort nothing.
-pub fn may_come_sorted(env: &Arc<QueryEnv>, input: &Plan, order: &Expr) -> Result<bool> {
-    scan_below(input, order.clone()).map_or(Ok(false), |(scan, order)| is_of_key(env, &scan.borrow(), &order))
+/// Whether `order` follows the key of each table whose rows these are, so that ClickHouse may read them in it and sort nothing.
+pub fn may_come_sorted(env: &Arc<QueryEnv>, rows: &Plan, order: &Expr) -> Result<bool> {
+    match rows {
+        Plan::Filter { input, .. }
+        | Plan::Distinct { input }
+        | Plan::ArrayJoin { input, .. }
+        | Plan::Fold { input, .. } => may_come_sorted(env, input, order),
+        // The aggregation is that of FINAL.
+        Plan::Project { input, exprs }
+        | Plan::Extend { input, exprs }
+        | Plan::Aggregate { input, keys: exprs, written: None, .. } => {
+            substituted(order.clone(), exprs, MOST_NODES).map_or(Ok(false), |own| may_come_sorted(env, input, &own))
+        }
+        Plan::Union { inputs, .. } => {
+            inputs.iter().try_fold(true, |all, input| Ok(all && may_come_sorted(env, input, order)?))
+        }
+        Plan::Scan(scan) if rows.has_all(&order.columns()) => is_of_key(env, &scan.borrow(), order),
+        _ => Ok(false),
+    }
 }
 
 /// The scan whose rows these are, in its order, and an expression over its columns.
