@@ -44,7 +44,8 @@ pub fn may_come_sorted(env: &Arc<QueryEnv>, rows: &Plan, order: &Expr) -> Result
         | Plan::Distinct { input }
         | Plan::ArrayJoin { input, .. }
         | Plan::Fold { input, .. } => may_come_sorted(env, input, order),
-        // The aggregation is that of FINAL.
+        // This sort and this aggregation are those of FINAL; the limit holds for any other such sort itself.
+        Plan::Sort { input, fetch: None, .. } => may_come_sorted(env, input, order),
         Plan::Project { input, exprs }
         | Plan::Extend { input, exprs }
         | Plan::Aggregate { input, keys: exprs, written: None, .. } => {

@@ -383,8 +383,14 @@ impl<'a> Lower<'a> {
         let extremes = if keys.is_empty() && sets.is_none() { with_extremes(self.env, input, aggs) } else { None };
         let input = extremes.as_ref().unwrap_or(input);
         let below = input;
-        let (mut plan, values) =
-            self.shared(self.plan(input)?, aggs.iter().flat_map(|(_, call)| &call.args).collect())?;
+        let rows = match input {
+            // No limit holds for the sort of FINAL: ClickHouse merges there.
+            Plan::Sort { input, keys, fetch: None } if written.is_none() => {
+                self.sorted(self.plan(input)?, &input.columns(), keys, None)?
+            }
+            _ => self.plan(input)?,
+        };
+        let (mut plan, values) = self.shared(rows, aggs.iter().flat_map(|(_, call)| &call.args).collect())?;
         let mut values = values.iter();
         let mut before: Vec<DfExpr> = Vec::new();
         let mut groups: Vec<(Key, Type)> = Vec::new();
