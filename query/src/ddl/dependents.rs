@@ -89,6 +89,7 @@ pub(super) fn broken_view(env: &QueryEnv, table: &TableSchema, next: &TableSchem
 }
 
 /// 524 for a column that a materialized view reads of the rows that are inserted, by its name or by `*`: its table would get defaults.
+/// The view's own error where it names the column and has no meaning now.
 pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableSchema, column: &str) -> Result<()> {
     // One that gets that name in the same ALTER is another column.
     let is_new = |c: &ColumnDef| *c.name == *column && table.column(c.id).is_none_or(|old| old.name != c.name);
@@ -103,12 +104,21 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
         ..ColumnDef::plain(c.id.0, &c.name, c.ty.clone())
     }));
     for v in env.shared.catalog.views_of(&table.database, &table.name) {
-        let Some(before) = tried(binds(env, &v, table))? else { continue };
         let mut is_named = false;
         each_expression(&mut query_of(&v)?, &mut |e| {
             is_named |=
                 matches!(e.kind, ExprKind::Identifier(_)) && columns_read(e).iter().any(|own| is_within(own, column));
         });
+        let before = match binds(env, &v, table) {
+            Ok(before) => before,
+            Err(e) if e.is_cut_short() => return Err(e),
+            // It is broken now, and would miss the column once it is mended.
+            Err(e) if is_named => {
+                let message = format!("{}: in materialized view {}, which names {column}", e.message, v.table_ref());
+                return Err(Error { message, ..e });
+            }
+            Err(_) => continue,
+        };
         let has_it = |given: &[ColumnDef]| given.iter().any(|c| *c.name == *column);
         let misses = match binds(env, &v, if is_named { &barred } else { &next }) {
             Ok(after) => has_it(&before) && !has_it(&after),

@@ -1,0 +1,21 @@
+-- A column that a materialized view names is not dropped while that view is broken, by RENAME COLUMN or for want of a table that it joins.
+CREATE TABLE s (a UInt8, b UInt8, c UInt8) ENGINE = MergeTree ORDER BY a;
+CREATE MATERIALIZED VIEW v ENGINE = Memory AS SELECT a, b, c FROM s;
+INSERT INTO s VALUES (1, 2, 3);
+ALTER TABLE s RENAME COLUMN b TO renamed;
+ALTER TABLE s DROP COLUMN c;
+ALTER TABLE s RENAME COLUMN renamed TO b;
+INSERT INTO s VALUES (4, 5, 6);
+SELECT * FROM s ORDER BY a;
+SELECT * FROM v ORDER BY a;
+
+CREATE TABLE t (a UInt8, b UInt8) ENGINE = MergeTree ORDER BY a;
+CREATE TABLE j (a UInt8) ENGINE = Memory;
+CREATE MATERIALIZED VIEW w ENGINE = Memory AS SELECT a, b FROM t JOIN j USING a;
+INSERT INTO t VALUES (1, 2);
+DROP TABLE j;
+ALTER TABLE t DROP COLUMN b;
+SELECT * FROM t;
+DROP VIEW w;
+ALTER TABLE t DROP COLUMN b;
+SELECT * FROM t;
