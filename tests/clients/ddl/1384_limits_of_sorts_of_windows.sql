@@ -9,7 +9,7 @@ SELECT max(r) FROM (SELECT row_number() OVER (ORDER BY v) AS r FROM t WHERE v <=
 SELECT max(r) FROM (SELECT row_number() OVER () AS r FROM t);
 SELECT max(r) FROM (SELECT row_number() OVER (ORDER BY k) AS r FROM t);
 SELECT max(k) FROM (SELECT k, row_number() OVER (ORDER BY v) AS r FROM t);
-SELECT max(r) FROM (SELECT number % 50 AS p, row_number() OVER (PARTITION BY p) AS r FROM numbers(100)) WHERE p = 1;
+SELECT max(r) FROM (SELECT v, row_number() OVER (PARTITION BY v) AS r FROM t) WHERE v = 1;
 SELECT max(r) FROM (SELECT row_number() OVER (ORDER BY v) AS r FROM t) SETTINGS max_rows_to_sort = 0, max_bytes_to_sort = 100;
 -- A window has all its rows or none.
 SELECT max(r) FROM (SELECT row_number() OVER (ORDER BY v) AS r FROM t) SETTINGS sort_overflow_mode = 'break';
