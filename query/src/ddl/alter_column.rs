@@ -6,7 +6,7 @@ use super::codecs::{codec_of, still_apply};
 use super::columns::{added, declarable, default_of, kept_text, or_null, refuse, says_null_once, suspicious, text_of};
 use super::create::since_mark;
 use super::readers::{
-    Reader, chooses_no_group, in_key, is_in_no_column_ttl, names_differ, namesakes, readers, reads, reads_column,
+    Reader, chooses_no_group, in_key, may_be_unstored, names_differ, namesakes, readers, reads, reads_column,
     takes_no_ttl,
 };
 use super::table_settings::{self, note_written, of_column};
@@ -265,7 +265,7 @@ impl<'a> Columns<'a> {
         names_differ(t, Some(self.table))?;
         takes_no_ttl(t, self.table)?;
         let was_stored = |c: &&ColumnDef| self.table.column_named(&c.name).is_some_and(ColumnDef::is_stored);
-        t.declared().filter(|c| !c.is_stored()).filter(was_stored).try_for_each(|c| is_in_no_column_ttl(t, c))?;
+        t.declared().filter(|c| !c.is_stored()).filter(was_stored).try_for_each(|c| may_be_unstored(t, c))?;
         for (column, before) in self.dropped.iter().filter(|(_, before)| !before.is_empty()) {
             if let Some(reader) = readers(t, column).iter().find(|reader| before.contains(reader)) {
                 let what = reader.shown(t);

@@ -85,8 +85,27 @@ pub(super) fn takes_no_ttl(t: &TableSchema, before: &TableSchema) -> Result<()> 
     })
 }
 
+/// Refuses to take a column's values while a constraint, the key of a projection or the TTL of a column reads it.
+pub(super) fn may_be_unstored(t: &TableSchema, column: &ColumnDef) -> Result<()> {
+    let is_read = |text: &str| reads_column(&t.columns, text, column);
+    let breaks = |code: Code, what: String| {
+        Error::new(code, format!("Cannot apply ALTER because it breaks {what}: '{}' would not be stored", column.name))
+    };
+    if let Some(k) = t.constraints.iter().find(|k| is_read(&k.expression)) {
+        return Err(breaks(Code::UnknownIdentifier, format!("constraint {}", k.name)));
+    }
+    for p in &t.projections {
+        let (aggregates, keys) = super::projection::projection_keys(&p.query);
+        if keys.iter().any(|key| is_read(key)) {
+            let code = if aggregates { Code::AlterOfColumnIsForbidden } else { Code::UnknownIdentifier };
+            return Err(breaks(code, format!("projection {}", p.name)));
+        }
+    }
+    is_in_no_column_ttl(t, column)
+}
+
 /// 47 where the TTL of a column reads this one, which is not stored.
-pub(super) fn is_in_no_column_ttl(t: &TableSchema, column: &ColumnDef) -> Result<()> {
+fn is_in_no_column_ttl(t: &TableSchema, column: &ColumnDef) -> Result<()> {
     expiring_by(t, column).next().map_or(Ok(()), |other| {
         let text = format!("Missing columns: '{}' while processing the TTL of column `{}`", column.name, other.name);
         Err(Error::new(Code::UnknownIdentifier, text))
