@@ -190,9 +190,10 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&Alter
         commands.iter().skip(1).try_for_each(|command| partition::check(env, table, command))?;
         return super::one_by_one(commands, |command| partition::command(env, table, command));
     }
+    let own = mutate::with_rows(env, table);
     for command in commands {
         env.cancel.check()?;
-        guards::mutation(table, command)?;
+        guards::mutation(own.as_deref().unwrap_or(table), command)?;
         if let AlterCommand::Update { partition: None, filter, .. } = command
             && !(env.settings.get("alter_update_mode") == Some("lightweight")
                 && mutate::takes_patches(env, table).is_ok())
@@ -200,7 +201,6 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&Alter
             guards::narrow_condition(env, table, filter)?;
         }
     }
-    let own = mutate::with_rows(env, table);
     mutate::commands(env, table, commands, format_alter_command)?;
     super::expire::behind_updates(env, table, commands);
     let whole = commands.iter().copied().find(|c| matches!(c, AlterCommand::MaterializeTtl { partition: None }));
