@@ -38,9 +38,7 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     // The statement may have been let in for a temporary table that has gone since.
     readonly(env, "ALTER query")?;
     let table = find_table(env, database, name)?;
-    if !env.settings.bool_or("allow_non_metadata_alters", true)? {
-        only_definition(env, &table, &a.commands)?;
-    }
+    only_definition(env, &table, &a.commands)?;
     partition::follow_each_other(&a.commands)?;
     super::clear::check(&table, &a.commands)?;
     let all = super::clear::by_kind(env, &table, &a.commands)?;
@@ -138,10 +136,10 @@ fn not_applied(what: &str, e: Error) -> Error {
     super::not_again(&if e.is_cut_short() { done } else { done + first }, e)
 }
 
-/// 524 where ClickHouse would write parts anew for a change of the definition.
-fn only_definition(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[AlterCommand]) -> Result<()> {
+/// Under `allow_non_metadata_alters = 0`: 524 where ClickHouse would write parts anew for a change of the definition.
+pub(super) fn only_definition(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[AlterCommand]) -> Result<()> {
     use AlterCommand::*;
-    if !table.engine.is_merge_tree() {
+    if env.settings.bool_or("allow_non_metadata_alters", true)? || !table.engine.is_merge_tree() {
         return Ok(());
     }
     let own: Vec<&AlterCommand> = commands.iter().filter(|c| !of_rows(c)).collect();

@@ -2,7 +2,7 @@
 //!
 //! Invariant: a command's queries see the rows from before it, and a statement that fails leaves the table as it was.
 
-use super::alter::{altered, of_rows};
+use super::alter::{altered, of_rows, only_definition};
 use super::columns::refuse;
 use super::create::{definition, fill_table, unfinished_name};
 use super::mutate::{takes_mutations, updates};
@@ -92,6 +92,7 @@ fn put(
 pub(super) fn alter(env: &Arc<QueryEnv>, name: &str, commands: &[AlterCommand]) -> Result<Outcome> {
     let before = existing(env, name)?;
     refuse(before.schema.engine == Engine::View, "ALTER of a temporary view")?;
+    only_definition(env, &before.schema, commands)?;
     super::clear::spare_one(&before.schema, commands)?;
     let held = env.shared.budget.reserve(before.columns.iter().map(|(_, a)| value_bytes(a)).sum())?;
     let done = commands.chunk_by(|a, b| !of_rows(a) && !of_rows(b)).try_for_each(|some| {
