@@ -360,3 +360,10 @@ def test_rows_that_wait_for_their_views_are_held(small):
     assert post(small, "/v1/logs", logs("fan", *[time.time_ns()] * 1000).SerializeToString())[0] == 429
     small.query(insert.format(10))
     assert small.query("SELECT (SELECT count() FROM otel_logs), sum(n) FROM counts") == "10\t700\n"
+
+
+def test_the_texts_of_a_key_are_counted_once_for_each_column_below_it(small):
+    sql = "SELECT materialize('a') AS a0, materialize('b') AS b0 FROM numbers(300000)"
+    for i in range(45):
+        sql = f"SELECT least(a{i}, b{i}) AS a{i + 1}, greatest(a{i}, b{i}) AS b{i + 1} FROM ({sql})"
+    assert small.query(f"SELECT a45, count() FROM ({sql}) GROUP BY a45", max_execution_time=60) == "a\t300000\n"

@@ -17,6 +17,7 @@ use datafusion::logical_expr::{
 };
 use olly_types::batch::has_dictionary;
 use olly_types::{Code, Error, Result, Type};
+use std::collections::HashMap;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
@@ -213,10 +214,11 @@ impl Lower<'_> {
             return Ok(None);
         }
         let (mut parts, mut places, mut args, mut shift) = (Vec::new(), Vec::new(), Vec::new(), 0);
+        let mut known = Known::new();
         for (i, ((_, e), (key, _))) in keys.iter().zip(groups).enumerate() {
             let text = *e.ty.base() == Type::String;
             let (bits, texts) = if text {
-                let Some(most) = distinct_of(input, e).filter(|n| *n <= MOST_TEXTS) else { continue };
+                let Some(most) = distinct_of(input, e, &mut known).filter(|n| *n <= MOST_TEXTS) else { continue };
                 (64 - most.leading_zeros(), Some(TextNumbers::new(&self.env.memory)))
             } else {
                 let carrier = key.ty.carrier();
@@ -240,8 +242,11 @@ impl Lower<'_> {
     }
 }
 
+/// What [`distinct`] has found of the columns that plans compute: each level of subqueries may double the ways to one.
+type Known = HashMap<(*const Plan, ColId), Option<u64>>;
+
 /// How many distinct values an expression over a plan's rows has at most, where that is known.
-fn distinct_of(plan: &Plan, e: &Expr) -> Option<u64> {
+fn distinct_of(plan: &Plan, e: &Expr, known: &mut Known) -> Option<u64> {
     // What is looked up brings the dictionary of all that could be found, and a dictionary's values get numbers whether rows have them or not.
     let mut has_others = false;
     e.visit(&mut |part| {
@@ -250,10 +255,10 @@ fn distinct_of(plan: &Plan, e: &Expr) -> Option<u64> {
     if has_others || !e.deterministic() {
         return None;
     }
-    e.columns().into_iter().try_fold(1u64, |all, id| all.checked_mul(distinct(plan, id)?))
+    e.columns().into_iter().try_fold(1u64, |all, id| all.checked_mul(distinct(plan, id, known)?))
 }
 
-fn distinct(plan: &Plan, id: ColId) -> Option<u64> {
+fn distinct(plan: &Plan, id: ColId, known: &mut Known) -> Option<u64> {
     match plan {
         Plan::Scan(scan) => {
             let scan = scan.borrow();
@@ -261,18 +266,22 @@ fn distinct(plan: &Plan, id: ColId) -> Option<u64> {
             scan.snapshot.distinct(column)
         }
         Plan::Project { input, exprs } | Plan::Extend { input, exprs } => {
-            match exprs.iter().find(|(c, _)| c.id == id) {
-                Some((_, e)) => distinct_of(input, e),
-                None => distinct(input, id),
+            let Some((_, e)) = exprs.iter().find(|(c, _)| c.id == id) else { return distinct(input, id, known) };
+            let place = (std::ptr::from_ref(plan), id);
+            if let Some(most) = known.get(&place) {
+                return *most;
             }
+            let most = distinct_of(input, e, known);
+            known.insert(place, most);
+            most
         }
         Plan::Filter { input, .. }
         | Plan::Sort { input, .. }
         | Plan::Limit { input, .. }
-        | Plan::Distinct { input } => distinct(input, id),
+        | Plan::Distinct { input } => distinct(input, id, known),
         Plan::Join { left, right, kind: Join::Inner | Join::Left, .. } => {
             // Rows without a partner have defaults.
-            distinct(left, id).or_else(|| distinct(right, id)?.checked_add(1))
+            distinct(left, id, known).or_else(|| distinct(right, id, known)?.checked_add(1))
         }
         _ => None,
     }
