@@ -14,13 +14,17 @@ use arrow::error::ArrowError;
 use arrow::row::{RowConverter, Rows, SortField};
 use olly_types::batch::{spread_bytes, spread_bytes_by_row};
 use olly_types::text::{TextOptions, escape_bytes, text_bytes};
-use olly_types::{Result, Type, Value};
+use olly_types::{Code, Error, Result, Type, Value};
 
 /// Arrays below this size are made without asking: they are counted when the meter is next asked.
 const LARGE: usize = 4 << 20;
 
 /// The same of texts, whose size is told generously: those of an ordinary batch stay below it.
 const UNASKED_TEXTS: u64 = 16 << 20;
+
+/// Operators make the row format before they reserve it: beyond so many bytes it may be [`MOST_GROWTH`] times its columns.
+const MUCH_ENCODED: u128 = 64 << 20;
+const MOST_GROWTH: u128 = 32;
 
 /// Holds bytes that are about to be taken, unless they are few.
 pub fn ask(bytes: usize) -> Result<()> {
@@ -236,8 +240,37 @@ pub fn rows(converter: &RowConverter, columns: &[ArrayRef]) -> std::result::Resu
 /// The same behind other rows.
 #[allow(clippy::disallowed_methods)]
 pub fn append(converter: &RowConverter, rows: &mut Rows, columns: &[ArrayRef]) -> std::result::Result<(), ArrowError> {
-    ask_for_arrow(|| columns.iter().map(|column| spread_bytes(column, 0, column.len())).sum::<u64>() as usize)?;
+    let own = || columns.iter().map(|column| spread_bytes(column, 0, column.len())).sum::<u64>();
+    let nested = columns.iter().filter(|column| column.data_type().is_nested());
+    let made: u128 = nested.map(|column| encoded_bytes(column.as_ref(), 0, column.len())).sum();
+    if made > MUCH_ENCODED && made > MOST_GROWTH * u128::from(own()) {
+        let text = format!("Memory limit exceeded: keys that are nested so deep would take {made} bytes to compare");
+        return Err(ArrowError::ExternalError(Box::new(Error::new(Code::MemoryLimitExceeded, text))));
+    }
+    ask_for_arrow(|| own() as usize)?;
     converter.append(rows, columns)
+}
+
+/// What these rows of a column take in the row format, about. Each level of arrays
+/// encodes the one below it anew and adds a byte to 32, so that it grows exponentially.
+fn encoded_bytes(column: &dyn Array, from: usize, to: usize) -> u128 {
+    /// What an item is filled up by, about.
+    const PADDING: u128 = 8;
+    let rows = to.saturating_sub(from) as u128;
+    let list = |offsets: &[i32], items: &dyn Array| {
+        let at = |row: usize| offsets.get(row).map_or(0, |offset| *offset as usize);
+        let below = encoded_bytes(items, at(from), at(to));
+        rows + below + below / 32 + PADDING * at(to).saturating_sub(at(from)) as u128
+    };
+    if let Some(lists) = column.as_list_opt::<i32>() {
+        list(lists.value_offsets(), lists.values().as_ref())
+    } else if let Some(maps) = column.as_map_opt() {
+        list(maps.value_offsets(), maps.entries())
+    } else if let Some(tuples) = column.as_struct_opt() {
+        rows + tuples.columns().iter().map(|part| encoded_bytes(part.as_ref(), from, to)).sum::<u128>()
+    } else {
+        rows + u128::from(spread_bytes(column, from, to))
+    }
 }
 
 /// [`rows`] by their own types, in ascending order: bytes by which rows are equal.
