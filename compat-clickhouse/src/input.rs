@@ -304,7 +304,7 @@ impl Buffer {
 
     /// Drops the first `n` bytes, or all.
     pub fn consume(&mut self, n: usize) {
-        self.from += n;
+        self.from = self.from.saturating_add(n);
         if self.from >= self.bytes.len() {
             self.bytes.clear();
             self.from = 0;

@@ -59,7 +59,7 @@ impl Binder<'_> {
         let mut plan = self.drawn_once(plan, exprs);
         if !order.is_empty() {
             let keys = order.into_iter().map(|expr| SortKey { expr, descending: false, nulls_first: false }).collect();
-            plan = Plan::Sort { input: plan.into(), keys, fetch: None };
+            plan = plan.in_order(keys);
         }
         Ok(Placed { schema, bound: Bound { plan, columns, totals: None }, stored })
     }

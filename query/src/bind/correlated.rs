@@ -432,9 +432,9 @@ impl Binder<'_> {
                 };
                 (Plan::Aggregate { input: input.into(), keys, aggs, sets: None, states, written }, out)
             }
-            Plan::Sort { input, keys, fetch: None } if !keys.iter().any(|k| free(&k.expr)) => {
+            Plan::Sort { input, keys, fetch: None, is_written } if !keys.iter().any(|k| free(&k.expr)) => {
                 let (input, lifted) = self.lift(*input, around, exists)?;
-                (Plan::Sort { input: input.into(), keys, fetch: None }, lifted)
+                (Plan::Sort { input: input.into(), keys, fetch: None, is_written }, lifted)
             }
             Plan::Extend { input, exprs } if !exprs.iter().any(|(_, e)| free(e)) => {
                 let (input, lifted) = self.lift(*input, around, exists)?;

@@ -169,9 +169,9 @@ impl Binder<'_> {
                 let (input, known) = self.depend(*input, d)?;
                 (Plan::Distinct { input: input.into() }, known)
             }
-            Plan::Sort { input, keys, fetch: None } => {
+            Plan::Sort { input, keys, fetch: None, is_written } => {
                 let (input, known) = self.depend(*input, d)?;
-                (Plan::Sort { input: input.into(), keys: put_keys(keys, &known), fetch: None }, known)
+                (Plan::Sort { input: input.into(), keys: put_keys(keys, &known), fetch: None, is_written }, known)
             }
             Plan::Window { input, partition, order, calls } => {
                 let (input, known) = self.depend(*input, d)?;

@@ -85,8 +85,7 @@ impl Binder<'_> {
             }
         }
         let input = if offered.iter().any(|(_, col)| sees_order(&col.ty) || keeps_first_of_ties(&col.ty)) {
-            let keys = vec![SortKey { expr: arrival.expr(), descending: false, nulls_first: false }];
-            Plan::Sort { input: input.into(), keys, fetch: None }
+            input.in_order(vec![SortKey { expr: arrival.expr(), descending: false, nulls_first: false }])
         } else {
             input
         };

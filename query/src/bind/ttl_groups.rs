@@ -150,7 +150,7 @@ impl Binder<'_> {
             keys.push(self.add_to(&mut exprs, self.expr(key, &mut scope)?));
         }
         let input = outputs(exprs.iter().map(|(col, _)| col));
-        let plan = Plan::Sort { input: self.drawn_once(plan, exprs).into(), keys: order, fetch: None };
+        let plan = self.drawn_once(plan, exprs).in_order(order);
 
         let mut columns: BTreeMap<ColumnId, Col> = offered.iter().cloned().collect();
         let Assigned { mut aggs, values: mut set } = self.assigned(&schema, &columns, &by.set)?;

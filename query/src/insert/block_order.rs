@@ -3,20 +3,17 @@
 //! rows are put back by their places in the block.
 
 use super::arrival::places;
-use crate::engine::size_limits::Limited;
 use crate::exec::QueryEnv;
 use crate::exec::small::is_small;
 use crate::expr::Expr;
 use crate::plan::{Col, ColId, Plan, SortKey};
-use olly_types::{Result, Type};
+use olly_types::Type;
 
 /// Makes a view's plan keep that order. `id` is that of no column yet.
-pub(super) fn keep(env: &QueryEnv, plan: &mut Plan, id: ColId) -> Result<()> {
-    // A limit on sorts is none for rows that the view does not sort itself.
-    if !is_small(env, plan) && Limited::Sort.by(&env.settings)?.is_none() {
+pub(super) fn keep(env: &QueryEnv, plan: &mut Plan, id: ColId) {
+    if !is_small(env, plan) {
         sort_behind_joins(plan, &Col { id, ty: Type::UInt64 });
     }
-    Ok(())
 }
 
 fn sort_behind_joins(plan: &mut Plan, place: &Col) {
@@ -24,7 +21,7 @@ fn sort_behind_joins(plan: &mut Plan, place: &Col) {
         let exprs = plan.columns().iter().map(as_it_is).collect();
         if number(plan, place) {
             let key = SortKey { expr: place.expr(), descending: false, nulls_first: false };
-            let sorted = Plan::Sort { input: std::mem::replace(plan, Plan::One).into(), keys: vec![key], fetch: None };
+            let sorted = std::mem::replace(plan, Plan::One).in_order(vec![key]);
             *plan = Plan::Project { input: sorted.into(), exprs };
             return;
         }

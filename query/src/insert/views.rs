@@ -468,7 +468,7 @@ fn section_of(
         let rows = || b.result_filtered(b.query(&query, &Rc::default())?);
         Ok((b.query_of_view(view, rows)?, b.fresh()))
     })?;
-    super::block_order::keep(&env, &mut bound.plan, place)?;
+    super::block_order::keep(&env, &mut bound.plan, place);
     let (mut block, _held) = run::whole(&env, bound)?;
     let found = block.rows;
     if found == 0 && !is_trial {

@@ -73,10 +73,10 @@ impl Ahead<'_> {
                 let input = self.rewritten(input)?.into();
                 Plan::Aggregate { input, keys, aggs, sets: sets.clone(), states: states.clone(), written: *written }
             }
-            Plan::Sort { input, keys, fetch } => {
+            Plan::Sort { input, keys, fetch, is_written } => {
                 let mut keys = keys.clone();
                 keys.iter_mut().for_each(|key| key.expr = self.expr(&key.expr));
-                Plan::Sort { keys, fetch: *fetch, input: self.rewritten(input)?.into() }
+                Plan::Sort { keys, fetch: *fetch, is_written: *is_written, input: self.rewritten(input)?.into() }
             }
             Plan::Limit { input, skip, fetch } => {
                 Plan::Limit { skip: *skip, fetch: *fetch, input: self.rewritten(input)?.into() }

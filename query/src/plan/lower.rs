@@ -256,7 +256,8 @@ impl<'a> Lower<'a> {
                 };
                 self.kept(rows?, Limited::Distinct)
             }
-            Plan::Sort { input, keys, fetch } => self.sort(input, keys, *fetch),
+            Plan::Sort { input, keys, fetch, is_written: true } => self.sort(input, keys, *fetch),
+            Plan::Sort { input, keys, fetch, .. } => self.sorted(self.plan(input)?, &input.columns(), keys, *fetch),
             Plan::Limit { input, fetch: Some(0), .. } => {
                 let schema = Arc::clone(self.plan(input)?.schema());
                 Ok(LogicalPlan::EmptyRelation(datafusion::logical_expr::EmptyRelation {
@@ -382,15 +383,8 @@ impl<'a> Lower<'a> {
         note_groups(self.env, input, keys, aggs)?;
         let extremes = if keys.is_empty() && sets.is_none() { with_extremes(self.env, input, aggs) } else { None };
         let input = extremes.as_ref().unwrap_or(input);
-        let below = input;
-        let rows = match input {
-            // No limit holds for the sort of FINAL: ClickHouse merges there.
-            Plan::Sort { input, keys, fetch: None } if written.is_none() => {
-                self.sorted(self.plan(input)?, &input.columns(), keys, None)?
-            }
-            _ => self.plan(input)?,
-        };
-        let (mut plan, values) = self.shared(rows, aggs.iter().flat_map(|(_, call)| &call.args).collect())?;
+        let (mut plan, values) =
+            self.shared(self.plan(input)?, aggs.iter().flat_map(|(_, call)| &call.args).collect())?;
         let mut values = values.iter();
         let mut before: Vec<DfExpr> = Vec::new();
         let mut groups: Vec<(Key, Type)> = Vec::new();
@@ -408,7 +402,7 @@ impl<'a> Lower<'a> {
         // The aggregates keep a limit in all threads at once; what they cannot keep is counted ahead of them, in one.
         let ahead = most.filter(|most| sets.is_some() || most.overflow == Overflow::Break);
         let is_plain = sets.is_none() && ahead.is_none() && !counts_rows;
-        let packed = if is_plain { self.packed(below, keys, &groups)? } else { None };
+        let packed = if is_plain { self.packed(input, keys, &groups)? } else { None };
         if let Some(packed) = &packed {
             let mut key = 0..;
             before.retain(|_| key.next().is_none_or(|key| !packed.has(key)));

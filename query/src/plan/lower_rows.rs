@@ -265,7 +265,8 @@ impl Lower<'_> {
 
     /// The input of LIMIT BY. Where that is a sort of many rows, it is given only those that may be among the first of their key.
     fn contenders(&self, input: &Plan, by: &[&Expr], cut: Cut) -> Result<LogicalPlan> {
-        let (Plan::Sort { input: unsorted, keys, fetch: None }, Some((skip, Some(fetch @ 1..)))) = (input, cut.ahead())
+        let (Plan::Sort { input: unsorted, keys, fetch: None, is_written: true }, Some((skip, Some(fetch @ 1..)))) =
+            (input, cut.ahead())
         else {
             return self.plan(input);
         };

@@ -14,3 +14,7 @@ SET merge_tree_min_rows_for_concurrent_read = 0, max_threads = 3;
 INSERT INTO src SELECT number % 4, cityHash64(number) % 3000, number FROM numbers(40);
 SELECT * FROM latest FINAL ORDER BY view, u;
 SELECT groupArray(n) FROM journal;
+-- No limit of sorts changes that.
+INSERT INTO src SELECT number % 4, cityHash64(number) % 3000, number FROM numbers(40, 40) SETTINGS max_rows_to_sort = 5;
+SELECT * FROM latest FINAL ORDER BY view, u;
+SELECT groupArray(n) FROM journal;

@@ -35,7 +35,7 @@ impl Binder<'_> {
             return Err(Error::unsupported("deltaSumTimestamp by several times over a large table"));
         }
         let keys = vec![crate::plan::SortKey { expr: time.clone(), descending: false, nulls_first: false }];
-        Ok(Plan::Sort { input: plan.into(), keys, fetch: None })
+        Ok(plan.in_order(keys))
     }
 
     /// Whether the rows are those of a table as they come, of which no order is kept.

@@ -393,7 +393,9 @@ fn below_groups(plan: Plan, e: Expr, most: usize) -> Result<Plan> {
             let e = lowered(e, &exprs, most)?;
             Plan::Extend { input: below_groups(*input, e, most)?.into(), exprs }
         }
-        Plan::Sort { input, keys, fetch } => Plan::Sort { input: below_groups(*input, e, most)?.into(), keys, fetch },
+        Plan::Sort { input, keys, fetch, is_written } => {
+            Plan::Sort { input: below_groups(*input, e, most)?.into(), keys, fetch, is_written }
+        }
         Plan::Filter { input, predicate } => Plan::Filter { input: below_groups(*input, e, most)?.into(), predicate },
         Plan::Distinct { input } => Plan::Distinct { input: below_groups(*input, e, most)?.into() },
         Plan::LimitBy { input, keys, cut } => Plan::LimitBy { input: below_groups(*input, e, most)?.into(), keys, cut },

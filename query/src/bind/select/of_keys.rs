@@ -52,7 +52,9 @@ fn copy(plan: &mut Plan, e: &Expr) -> bool {
             exprs.iter().all(passes) && copy(input, &with(e, exprs))
         }
         Plan::Filter { input, predicate } => !predicate.depends_on_order() && copy(input, e),
-        Plan::Sort { input, keys, fetch: None } => !keys.iter().any(|k| k.expr.depends_on_order()) && copy(input, e),
+        Plan::Sort { input, keys, fetch: None, .. } => {
+            !keys.iter().any(|k| k.expr.depends_on_order()) && copy(input, e)
+        }
         Plan::Window { calls, .. } if calls.iter().flat_map(|(_, call, _)| &call.args).any(Expr::depends_on_order) => {
             false
         }

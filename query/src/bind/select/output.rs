@@ -181,7 +181,7 @@ impl Binder<'_> {
                 }
                 _ => None,
             };
-            plan = Plan::Sort { input: plan.into(), keys: keys.clone(), fetch };
+            plan = Plan::Sort { input: plan.into(), keys: keys.clone(), fetch, is_written: true };
         }
         let sees_all = !of_sorted.is_empty();
         if sees_all {
