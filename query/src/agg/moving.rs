@@ -211,6 +211,10 @@ struct Last {
 }
 
 impl Last {
+    fn heap(&self) -> isize {
+        (self.ring.capacity() * size_of::<Value>() + self.ring.iter().map(value_heap).sum::<usize>()) as isize
+    }
+
     fn push(&mut self, most: usize, value: Value) -> Result<isize> {
         let mut grown = value_heap(&value) as isize;
         let place = (self.rows % most as u64) as usize;
@@ -245,15 +249,14 @@ impl Group for Last {
         while !r.is_empty() && ring.len() < *most {
             ring.push(take_value(&mut r)?);
         }
-        let full = ring.len() == *most;
-        if self.ring.is_empty() {
-            self.rows = if full { rows } else { ring.len() as u64 };
-            self.ring = ring;
-            return Ok(state.len() as isize);
+        if ring.len() < *most {
+            return ring.into_iter().map(|value| self.push(*most, value)).sum();
         }
-        // From the oldest on.
-        ring.rotate_left(if full { (rows % *most as u64) as usize } else { 0 });
-        ring.into_iter().map(|value| self.push(*most, value)).sum()
+        // Each value gets the place that it would have if all rows had come to this state, also those that are gone.
+        ring.rotate_right((self.rows % *most as u64) as usize);
+        let before = self.heap();
+        *self = Last { rows: self.rows.wrapping_add(rows), ring };
+        Ok(self.heap() - before)
     }
     fn finish((_, ty): &Self::Spec, groups: &mut [Self]) -> Result<ArrayRef> {
         let lists: Vec<Value> = groups.iter().map(|g| Value::Array(g.ring.as_slice().into())).collect();

@@ -22,7 +22,7 @@ TIED = re.compile(r"arg(And)?M|m(in|ax)_by")
 MODERATE = re.compile(r"TTest")
 # Known to differ there (docs/known-problems.md, "Tests that are missing").
 OPEN_IN_WINDOWS = re.compile(r"groupArraySorted|quantiles?InterpolatedWeighted|cramersVBiasCorrected")
-OPEN_WHEN_MERGED = re.compile(r"groupArrayLast|deltaSum$")
+OPEN_WHEN_MERGED = re.compile(r"deltaSum$")
 # Columns of moderate values without ties, by the names and types of hard ones.
 PLAIN = {"u8": "toUInt8(id * 37 % 251)", "u16": "toUInt16(id * id)", "u32": "toUInt32(id * 7919 % 1009)", "i8": "toInt8(id * 29 % 101 - 50)",
          "i32": "toInt32(id * 613 % 997 - 400)", "i64": "toInt64(id * id - 17 * intDiv(id, 2))", "f64": "(id * 71 % 89) / 8 - 3",
