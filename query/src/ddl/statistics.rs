@@ -64,9 +64,13 @@ fn suits(kind: &str, ty: &Type) -> bool {
     }
 }
 
-/// 708 for a column of a MergeTree with statistics that do not suit its type.
+/// 708 for a column of a MergeTree with statistics that do not suit its type, or that is not stored.
 pub(super) fn check(columns: &[ColumnDef]) -> Result<()> {
     for c in columns.iter().filter(|c| !c.hidden) {
+        if c.statistics.is_some() && !c.is_stored() {
+            let text = format!("Column '{}' cannot have statistics: it is not physically stored", c.name);
+            return Err(Error::new(Code::IllegalStatistics, text));
+        }
         if let Some(kind) = c.statistics.as_deref().unwrap_or_default().split(", ").find(|k| !suits(k, c.ty.base())) {
             let text = format!("Statistics of type '{kind}' does not support data type {} of column {}", c.ty, c.name);
             return Err(Error::new(Code::IllegalStatistics, text));
@@ -91,6 +95,9 @@ pub(super) fn alter(env: &QueryEnv, t: &mut TableSchema, s: &ast::AlterStatistic
             return Err(illegal("this column is not found"));
         };
         match s.verb {
+            "ADD" | "MODIFY" if !column.is_stored() => {
+                return Err(Error { code: Code::IncorrectQuery, ..illegal("it is not physically stored") });
+            }
             "ADD" => {
                 let own = column.statistics.as_deref().unwrap_or_default();
                 let mut all: Vec<String> = own.split(", ").map(str::to_string).collect();
