@@ -7,14 +7,17 @@ use crate::bind::{query_of, view_query};
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, TableRows};
 use crate::insert::nested_of;
+use crate::plan::Bound;
 use crate::sql::ast::{Expr, ExprKind, FunctionCall, Literal, TableExprKind};
 use crate::sql::expression_of;
 use crate::sql::rewrite::{columns_read, each_expression, each_table, first_table, is_membership, is_within};
 use crate::sql::walk::for_each_child;
+use arrow::array::ArrayRef;
 use olly_types::catalog::{SHARED_DATABASE, is_shared_table};
 use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableRef, TableSchema};
-use olly_types::{Code, Error, Result, TableId};
+use olly_types::value::array_of;
+use olly_types::{Code, ColumnId, Error, Result, TableId, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -58,12 +61,24 @@ fn none_among(env: &QueryEnv, tables: &[Arc<TableSchema>], counts: impl Fn(Table
     Ok(())
 }
 
+/// A materialized view's query over no inserted rows of such a table, of which some `columns` are given.
+fn over(env: &QueryEnv, view: &TableSchema, table: &TableSchema, columns: Vec<(ColumnId, ArrayRef)>) -> Result<Bound> {
+    let query = query_of(view)?;
+    let mut env = env.of_view(TableRows { schema: Arc::new(table.clone()), columns, rows: 0 });
+    env.change_settings(query.settings())?;
+    with_binder(&Arc::new(env), |b| b.query(&query, &Rc::default()))
+}
+
+/// Whether what it gives depends on a column, which it need not name: `cityHash64(*)`.
+fn depends_on(env: &QueryEnv, view: &TableSchema, table: &TableSchema, column: &ColumnDef) -> Result<bool> {
+    let values = array_of(&[Value::default_of(&column.ty)], &column.ty)?.slice(0, 0);
+    let mut bound = over(env, view, table, vec![(column.id, Arc::clone(&values))])?;
+    Ok(bound.plan.depends_on(&values, bound.columns.iter().map(|c| c.id).collect()))
+}
+
 /// The columns that a materialized view's query gives over inserted rows of such a table. An error where it has no meaning.
 fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<Vec<ColumnDef>> {
-    let query = query_of(view)?;
-    let mut env = env.of_view(TableRows { schema: Arc::new(table.clone()), columns: Vec::new(), rows: 0 });
-    env.change_settings(query.settings())?;
-    let bound = with_binder(&Arc::new(env), |b| b.query(&query, &Rc::default()))?;
+    let bound = over(env, view, table, Vec::new())?;
     Ok(bound.columns.iter().zip(1..).map(|(c, id)| ColumnDef::plain(id, &c.name, c.ty.clone())).collect())
 }
 
@@ -98,7 +113,8 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
     // For a view that names it, it stays as one that cannot be read: its name would come to mean the column of a joined table. Not the
     // array of a Nested, which ARRAY JOIN of the whole takes along unasked.
     let mut barred = next.clone();
-    barred.columns.extend(table.column_named(column).filter(|c| nested_of(c).is_none()).map(|c| ColumnDef {
+    let dropped = table.column_named(column).filter(|c| nested_of(c).is_none());
+    barred.columns.extend(dropped.map(|c| ColumnDef {
         default_kind: DefaultKind::Alias,
         default: Some("`a dropped column`".to_string()),
         ..ColumnDef::plain(c.id.0, &c.name, c.ty.clone())
@@ -125,7 +141,7 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
             Err(e) if e.is_cut_short() => return Err(e),
             Err(e) => e.code == Code::UnknownIdentifier,
         };
-        if misses {
+        if misses || dropped.map_or(Ok(false), |c| depends_on(env, &v, table, c))? {
             let text =
                 format!("Trying to ALTER DROP column {column} which is referenced by materialized view ['{}']", v.name);
             return Err(Error::new(Code::AlterOfColumnIsForbidden, text));

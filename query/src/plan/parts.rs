@@ -2,6 +2,9 @@
 
 use super::{ColId, Plan};
 use crate::expr::Expr;
+use arrow::array::ArrayRef;
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
 impl Plan {
     /// The operators that it reads.
@@ -86,6 +89,36 @@ impl Plan {
             _ => false,
         };
         own || self.inputs().any(|input| input.any_expr(is))
+    }
+
+    /// Whether its rows, or the columns `read` of them, depend on the very array `values` of rows in memory. It loses the expressions
+    /// that nobody reads, and cannot be run afterwards.
+    pub fn depends_on(&mut self, values: &ArrayRef, mut read: BTreeSet<ColId>) -> bool {
+        match self {
+            Plan::Values { columns, arrays, .. } => {
+                return columns
+                    .iter()
+                    .zip(arrays.iter())
+                    .any(|(c, own)| read.contains(&c.id) && Arc::ptr_eq(own, values));
+            }
+            Plan::Union { inputs, columns } => {
+                return inputs.iter_mut().any(|input| {
+                    let wanted = input.columns().into_iter().zip(columns.iter()).filter(|(_, c)| read.contains(&c.id));
+                    let wanted: BTreeSet<ColId> = wanted.map(|(own, _)| own.id).collect();
+                    input.depends_on(values, wanted)
+                });
+            }
+            Plan::Project { exprs, .. } | Plan::Extend { exprs, .. } => exprs.retain(|(c, _)| read.contains(&c.id)),
+            Plan::Aggregate { aggs, .. } => aggs.retain(|(c, _)| read.contains(&c.id)),
+            // They compare whole rows.
+            Plan::Distinct { .. } | Plan::SetOperation { .. } => {
+                read.extend(self.inputs().flat_map(Plan::columns).map(|c| c.id));
+            }
+            _ => {}
+        }
+        let (own, inputs) = self.parts_mut();
+        read.extend(own.iter().flat_map(|e| e.columns()));
+        inputs.into_iter().any(|input| input.depends_on(values, read.clone()))
     }
 
     /// Lets `change` have the expressions that [`Plan::any_expr`] looks at.
