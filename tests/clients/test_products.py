@@ -369,9 +369,10 @@ def test_the_texts_of_a_key_are_counted_once_for_each_column_below_it(small):
     assert small.query(f"SELECT a45, count() FROM ({sql}) GROUP BY a45", max_execution_time=60) == "a\t300000\n"
 
 
-def test_keys_of_deep_arrays_are_refused_before_they_are_encoded(small):
+@pytest.mark.parametrize("clause", ["ORDER BY a", "GROUP BY ROLLUP(a)"])
+def test_keys_of_deep_arrays_are_refused_before_they_are_encoded(small, clause):
     def keys(levels):
-        return f"SELECT {'[' * levels}x{']' * levels} AS a FROM (SELECT arrayJoin(range(40)) AS x) ORDER BY a FORMAT Null"
+        return f"SELECT {'[' * levels}x{']' * levels} AS a FROM (SELECT arrayJoin(range(40)) AS x) {clause} FORMAT Null"
 
     small.query(keys(50))
     refused(small, keys(370))

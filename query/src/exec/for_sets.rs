@@ -10,6 +10,7 @@ use super::batch_size::{BYTES, bytes_of};
 use super::held::shortened;
 use super::node::{Env, Operator, over_one_input};
 use super::turns::in_turns;
+use crate::expr::metered;
 use crate::plan::udf::to_df;
 use arrow::array::RecordBatch;
 use datafusion::common::Result as DfResult;
@@ -78,6 +79,8 @@ impl Parts {
         let (rows, sets) = (batch.num_rows(), self.sets);
         let bytes = |from: usize, to: usize| (bytes_of(&batch, from, to) + GROUP * (to - from) as u64) * sets;
         let n = fitting_rows(rows, MOST, bytes);
+        // Other groups get arrays as plain bytes (`func/row_keys.rs`); these have them in the row format.
+        metered::check_growth(batch.slice(0, n).columns(), sets)?;
         if n == 1 {
             self.held.resize(bytes(0, 1).saturating_sub(MOST)).map_err(|e| to_df(e.into()))?;
         }

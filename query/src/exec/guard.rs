@@ -102,7 +102,9 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
             return Ok(Transformed::yes(match GroupExec::of(stage, env)? {
                 Some(own) if own.needs_guard() => guard(Arc::new(own), Counts::Buffers),
                 Some(own) => Arc::new(own),
-                None if sets > 1 => guard(over(node, 0, |rows| ForSetsExec::over(rows, sets, env))?, Counts::Buffers),
+                None if stage.group_expr().has_grouping_set() => {
+                    guard(over(node, 0, |rows| ForSetsExec::over(rows, sets, env))?, Counts::Buffers)
+                }
                 None => guard(node, Counts::Buffers),
             }));
         }

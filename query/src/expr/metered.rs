@@ -240,15 +240,25 @@ pub fn rows(converter: &RowConverter, columns: &[ArrayRef]) -> std::result::Resu
 /// The same behind other rows.
 #[allow(clippy::disallowed_methods)]
 pub fn append(converter: &RowConverter, rows: &mut Rows, columns: &[ArrayRef]) -> std::result::Result<(), ArrowError> {
-    let own = || columns.iter().map(|column| spread_bytes(column, 0, column.len())).sum::<u64>();
+    check_growth(columns, 1)?;
+    ask_for_arrow(|| all_bytes(columns) as usize)?;
+    converter.append(rows, columns)
+}
+
+fn all_bytes(columns: &[ArrayRef]) -> u64 {
+    columns.iter().map(|column| spread_bytes(column, 0, column.len())).sum()
+}
+
+/// Refuses (241) columns that are about to be put into the row format so many `times`, and would grow beyond measure there.
+pub fn check_growth(columns: &[ArrayRef], times: u64) -> std::result::Result<(), ArrowError> {
     let nested = columns.iter().filter(|column| column.data_type().is_nested());
-    let made: u128 = nested.map(|column| encoded_bytes(column.as_ref(), 0, column.len())).sum();
-    if made > MUCH_ENCODED && made > MOST_GROWTH * u128::from(own()) {
+    let once: u128 = nested.map(|column| encoded_bytes(column.as_ref(), 0, column.len())).sum();
+    let made = once.saturating_mul(u128::from(times));
+    if made > MUCH_ENCODED && once > MOST_GROWTH * u128::from(all_bytes(columns)) {
         let text = format!("Memory limit exceeded: keys that are nested so deep would take {made} bytes to compare");
         return Err(ArrowError::ExternalError(Box::new(Error::new(Code::MemoryLimitExceeded, text))));
     }
-    ask_for_arrow(|| own() as usize)?;
-    converter.append(rows, columns)
+    Ok(())
 }
 
 /// What these rows of a column take in the row format, about. Each level of arrays

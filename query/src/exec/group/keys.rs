@@ -4,6 +4,7 @@
 //! theirs. All else is left to DataFusion's tables, which hash the key of every row.
 
 use crate::agg::groups::{RUN, Seeded, is_run};
+use crate::expr::metered;
 use crate::func::num::of_bits;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayRef, AsArray};
@@ -36,6 +37,7 @@ impl Keys {
         match self {
             Keys::Numbers(numbers, _) => numbers.find(&columns[0], groups),
             Keys::Others(values) => {
+                metered::check_growth(columns, 1)?;
                 let mut found = Vec::with_capacity(columns[0].len());
                 values.intern(columns, &mut found)?;
                 groups.extend(found.into_iter().map(|group| group as u32));
