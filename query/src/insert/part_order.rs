@@ -6,11 +6,13 @@ use crate::engine::ShownPart;
 use crate::expr::{internal, metered};
 use arrow::array::{ArrayRef, AsArray, UInt32Array, UInt64Array};
 use arrow::compute::SortOptions;
+use arrow::compute::kernels::sort::{LexicographicalComparator, SortColumn};
 use arrow::datatypes::UInt64Type;
 use arrow::row::{RowConverter, SortField};
 use olly_types::batch::ranked;
 use olly_types::schema::TableSchema;
 use olly_types::{ColumnId, Result};
+use std::cmp::Ordering;
 
 /// Blocks of fewer rows are sorted, and go to one data group, so that they are read in the order in which they came.
 pub(super) const SMALL: usize = 65_536;
@@ -41,6 +43,27 @@ pub(super) fn to_compare(key: &[ArrayRef]) -> Result<Vec<ArrayRef>> {
     Ok(out)
 }
 
+/// How two rows compare, by their numbers.
+type RowOrder = Box<dyn Fn(usize, usize) -> Ordering>;
+
+/// The order by a key, whose columns are `descending` or not. Nested values are compared where they stand: the row format, which is
+/// faster for others, takes some 20 bytes for each item of an array.
+pub(super) fn row_order(key: &[ArrayRef], descending: impl Iterator<Item = bool>) -> Result<RowOrder> {
+    let key = to_compare(key)?;
+    let columns = key.iter().zip(descending.map(|descending| SortOptions { descending, nulls_first: descending }));
+    if key.iter().any(|array| array.data_type().is_nested()) {
+        let columns: Vec<SortColumn> = columns
+            .map(|(array, options)| SortColumn { values: ArrayRef::clone(array), options: Some(options) })
+            .collect();
+        let order = LexicographicalComparator::try_new(&columns).map_err(internal)?;
+        return Ok(Box::new(move |a, b| order.compare(a, b)));
+    }
+    let fields =
+        columns.map(|(array, options)| SortField::new_with_options(array.data_type().clone(), options)).collect();
+    let values = RowConverter::new(fields).and_then(|c| metered::rows(&c, &key)).map_err(internal)?;
+    Ok(Box::new(move |a, b| values.row(a).cmp(&values.row(b))))
+}
+
 /// The numbers of the rows in that order; None where they stand in it, or it is not known. `column` gives those of the keys and
 /// that of arrival. `parts`: those that the rows are in, in their order; none for rows that are about to be stored.
 pub(crate) fn order(
@@ -64,15 +87,9 @@ pub(crate) fn order(
     if key.is_empty() {
         order.sort_by_key(|row| (place(row), arrival(row)));
     } else {
-        let key = to_compare(&key)?;
-        let field = |(array, id): (&ArrayRef, &ColumnId)| {
-            let descending = schema.descending.contains(id);
-            SortField::new_with_options(array.data_type().clone(), SortOptions { descending, nulls_first: descending })
-        };
-        let fields = key.iter().zip(&schema.sort_key).map(field).collect();
-        let values = RowConverter::new(fields).and_then(|c| metered::rows(&c, &key)).map_err(internal)?;
+        let compare = row_order(&key, schema.sort_key.iter().map(|id| schema.descending.contains(id)))?;
         order.sort_by(|a, b| {
-            let by_key = || values.row(*a as usize).cmp(&values.row(*b as usize));
+            let by_key = || compare(*a as usize, *b as usize);
             place(a).cmp(&place(b)).then_with(by_key).then_with(|| arrival(a).cmp(&arrival(b)))
         });
     }
@@ -100,4 +117,43 @@ fn places(touched: &Touched, parts: &[ShownPart], arrivals: Option<&UInt64Array>
         own.get(begun.saturating_sub(1)).map_or(parts.len() + *partition as usize, |(_, place)| *place)
     };
     touched.of_rows.iter().enumerate().map(place).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::expr::{empty_context, meter};
+    use arrow::array::ListArray;
+    use arrow::datatypes::UInt8Type;
+    use olly_types::budget::Budget;
+    use std::sync::Arc;
+
+    fn lists(rows: Vec<Vec<Option<u8>>>) -> [ArrayRef; 1] {
+        [Arc::new(ListArray::from_iter_primitive::<UInt8Type, _, _>(rows.into_iter().map(Some)))]
+    }
+
+    #[test]
+    fn arrays_compare_as_in_the_row_format() {
+        let key = lists(vec![vec![Some(2)], vec![], vec![None], vec![Some(1), None], vec![Some(1)], vec![Some(2)]]);
+        for descending in [false, true] {
+            let options = SortOptions { descending, nulls_first: descending };
+            let field = SortField::new_with_options(key[0].data_type().clone(), options);
+            let rows = metered::rows(&RowConverter::new(vec![field]).unwrap(), &key).unwrap();
+            let compare = row_order(&key, [descending].into_iter()).unwrap();
+            for (a, b) in (0..36).map(|n| (n / 6, n % 6)) {
+                assert_eq!(compare(a, b), rows.row(a).cmp(&rows.row(b)), "{a} and {b}, descending: {descending}");
+            }
+        }
+    }
+
+    #[test]
+    fn long_arrays_take_no_memory_to_compare() {
+        let items = arrow::array::UInt8Array::from(vec![0; 8 << 20]);
+        let field = arrow::datatypes::Field::new_list_field(arrow::datatypes::DataType::UInt8, false);
+        let offsets = arrow::buffer::OffsetBuffer::from_lengths([1, (8 << 20) - 1]);
+        let key: [ArrayRef; 1] = [Arc::new(ListArray::new(Arc::new(field), offsets, Arc::new(items), None))];
+        let context = crate::func::EvalContext { memory: Budget::root(1 << 20), ..empty_context() };
+        let _metered = meter::enter(&context);
+        assert!(row_order(&key, [false].into_iter()).unwrap()(0, 1).is_lt());
+    }
 }
