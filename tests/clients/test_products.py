@@ -1,9 +1,10 @@
 """Calls whose memory or time is the product of two inputs, each of which is small."""
+import random
 import time
 
 import pytest
 
-from lib.wait import until
+from lib.wait import running, until
 from test_long_texts import refused
 from test_otlp_http import logs, post
 from test_repeated_values import small  # noqa: F401
@@ -376,3 +377,13 @@ def test_keys_of_deep_arrays_are_refused_before_they_are_encoded(small, clause):
 
     small.query(keys(50))
     refused(small, keys(370))
+
+
+def test_patterns_of_names_ask_for_memory_and_end_with_their_query(small):
+    letters = r"\\pL" * 2000
+    for sql in (f"SELECT COLUMNS('{letters}')", f"SELECT * EXCEPT '{letters}' FROM numbers(1)", f"SELECT * FROM merge('{letters}')",
+                f"SHOW TABLES LIKE '{'a_' * 30000}'"):
+        refused(small, sql, max_memory_usage=10_000_000)
+    name = "".join(random.Random(1).choices("ab", k=200_000))
+    refused(small, f"SELECT 1, COLUMNS('(a|b|ab)*a{'[ab]{1000}' * 5}c') FROM (SELECT 1 AS {name})", 159, max_execution_time=0.2)
+    until(lambda: not running(small, text="COLUMNS"), 5, "the search's end")

@@ -25,7 +25,8 @@ impl Binder<'_> {
             let columns = self.matches(item, s)?.unwrap_or_default();
             for (e, name) in items.iter().filter(|(_, name)| columns.iter().any(|(own, _)| *own == name.value)) {
                 self.env.cancel.check()?;
-                let gone = transformers(item).iter().take(at).map(|before| leaves_out(before, &name.value));
+                let gone =
+                    transformers(item).iter().take(at).map(|before| leaves_out(before, &name.value, &self.env.context));
                 if !gone.collect::<Result<Vec<_>>>()?.contains(&true) {
                     out.push((name.value.as_str(), e));
                 }

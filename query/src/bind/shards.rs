@@ -8,6 +8,7 @@ use super::{Binder, Outer, Scope, Source, SourceColumn, Target, cast};
 use crate::engine::files::without_braces;
 use crate::exec::TableRows;
 use crate::expr::Expr;
+use crate::func::{EvalContext, NamePattern, those_that};
 use crate::insert::nested_of_name;
 use crate::plan::{Bound, Col, Plan};
 use crate::sql::ast::{self, ExprKind, TableName};
@@ -339,18 +340,18 @@ impl Binder<'_> {
 
     /// The tables that a call of `merge` reads.
     pub(super) fn merged_tables(&self, f: &ast::FunctionCall) -> Result<Vec<Arc<TableSchema>>> {
-        let wanted = Wanted::of(f, &self.env.database, |e| self.text(f, e))?;
-        Ok(self.with_system(&wanted, wanted.among(&*self.env.shared.catalog, None)))
+        let wanted = Wanted::of(f, &self.env.database, Some(&self.env.context), |e| self.text(f, e))?;
+        self.with_system(&wanted, wanted.among(&*self.env.shared.catalog, None)?)
     }
 
     /// These tables of the catalog and those of `system` that are wanted, by their names.
-    fn with_system(&self, wanted: &Wanted, mut tables: Vec<Arc<TableSchema>>) -> Vec<Arc<TableSchema>> {
-        if wanted.is_of_system() {
-            let names = self.env.shared.system.list().into_iter().filter(|name| wanted.tables.is_match(name));
-            tables.extend(names.filter_map(|name| system_schema(self.env, &name)));
+    fn with_system(&self, wanted: &Wanted<'_>, mut tables: Vec<Arc<TableSchema>>) -> Result<Vec<Arc<TableSchema>>> {
+        if wanted.is_of_system()? {
+            let names = those_that(self.env.shared.system.list(), |name| wanted.tables.finds(name))?;
+            tables.extend(names.into_iter().filter_map(|name| system_schema(self.env, &name)));
             tables.sort_unstable_by(|a, b| (&a.database, &a.name).cmp(&(&b.database, &b.name)));
         }
-        tables
+        Ok(tables)
     }
 
     /// `merge([database,] 'regular expression of table names')`; `of`: the table of engine Merge that it stands for.
@@ -360,9 +361,10 @@ impl Binder<'_> {
         alias: Option<String>,
         of: Option<&TableSchema>,
     ) -> Result<(Plan, Source)> {
-        let wanted = Wanted::of(f, &self.env.database, |e| self.text(f, e))?;
-        let listed = wanted.among(&*self.env.shared.catalog, of);
-        let tables = self.with_system(&wanted, listed.into_iter().filter_map(|table| self.held_table(table)).collect());
+        let wanted = Wanted::of(f, &self.env.database, Some(&self.env.context), |e| self.text(f, e))?;
+        let listed = wanted.among(&*self.env.shared.catalog, of)?;
+        let tables =
+            self.with_system(&wanted, listed.into_iter().filter_map(|table| self.held_table(table)).collect())?;
         if tables.is_empty() {
             if wanted.lacks_database(&*self.env.shared.catalog) {
                 // `system` is in no catalog either.
@@ -439,24 +441,22 @@ pub(crate) fn inside_regexp(e: &ast::Expr) -> Option<&ast::Expr> {
     }
 }
 
-pub(crate) fn pattern_of(text: &str) -> Result<regex::Regex> {
-    let bad = |e: &dyn std::fmt::Display| {
-        Error::new(Code::CannotParseRegexp, format!("Regular expression '{text}' cannot be compiled: {e}"))
-    };
-    regex::Regex::new(&crate::func::re2::to_regex(text).map_err(|e| bad(&e))?).map_err(|e| bad(&e))
-}
-
 /// What the arguments of `merge` ask for.
-struct Wanted {
+struct Wanted<'c> {
     database: String,
     /// Where `database` is a pattern.
-    databases: Option<regex::Regex>,
-    tables: regex::Regex,
+    databases: Option<NamePattern<'c>>,
+    tables: NamePattern<'c>,
 }
 
-impl Wanted {
+impl<'c> Wanted<'c> {
     /// `current`: the database that is meant where none is named. `text`: what an argument says.
-    fn of(f: &ast::FunctionCall, current: &str, text: impl Fn(&ast::Expr) -> Result<String>) -> Result<Wanted> {
+    fn of(
+        f: &ast::FunctionCall,
+        current: &str,
+        context: Option<&'c EvalContext>,
+        text: impl Fn(&ast::Expr) -> Result<String>,
+    ) -> Result<Wanted<'c>> {
         let (database, tables) = match f.args.as_slice() {
             [tables] => (None, tables),
             [database, tables] => (Some(database), tables),
@@ -467,8 +467,8 @@ impl Wanted {
             Some(name) if several.is_some() || !name.is_empty() => name,
             _ => current.to_string(),
         };
-        let databases = several.map(|_| pattern_of(&database)).transpose()?;
-        Ok(Wanted { database, databases, tables: pattern_of(&text(tables)?)? })
+        let databases = several.map(|_| NamePattern::new(database.as_bytes(), context)).transpose()?;
+        Ok(Wanted { database, databases, tables: NamePattern::new(text(tables)?.as_bytes(), context)? })
     }
 
     /// Whether it names one database, which is not there.
@@ -477,19 +477,20 @@ impl Wanted {
     }
 
     /// Whether `system` is among its databases.
-    fn is_of_system(&self) -> bool {
-        self.databases.as_ref().map_or(self.database == "system", |databases| databases.is_match("system"))
+    fn is_of_system(&self) -> Result<bool> {
+        self.databases.as_ref().map_or(Ok(self.database == "system"), |databases| databases.finds("system"))
     }
 
     /// Those tables of the catalog, by their names and without `of`.
-    fn among(&self, catalog: &dyn CatalogView, of: Option<&TableSchema>) -> Vec<Arc<TableSchema>> {
-        let mut tables = match &self.databases {
-            Some(databases) => catalog.all_tables().into_iter().filter(|t| databases.is_match(&t.database)).collect(),
+    fn among(&self, catalog: &dyn CatalogView, of: Option<&TableSchema>) -> Result<Vec<Arc<TableSchema>>> {
+        let tables = match &self.databases {
+            Some(databases) => those_that(catalog.all_tables(), |t| databases.finds(&t.database))?,
             None => catalog.tables(&self.database),
         };
-        tables.retain(|t| self.tables.is_match(&t.name) && of.is_none_or(|own| own.table_ref() != t.table_ref()));
+        let mut tables = those_that(tables, |t| self.tables.finds(&t.name))?;
+        tables.retain(|t| of.is_none_or(|own| own.table_ref() != t.table_ref()));
         tables.sort_unstable_by(|a, b| (&a.database, &a.name).cmp(&(&b.database, &b.name)));
-        tables
+        Ok(tables)
     }
 }
 
@@ -509,8 +510,8 @@ pub fn tables_of_merge(catalog: &dyn CatalogView, merge: &TableSchema) -> Option
         ExprKind::Literal(ast::Literal::String(text)) => Ok(String::from_utf8_lossy(text).into_owned()),
         _ => Err(arguments(&f, "texts")),
     };
-    let wanted = Wanted::of(&f, &merge.database, text).ok()?;
-    (!wanted.lacks_database(catalog)).then(|| wanted.among(catalog, Some(merge)))
+    let wanted = Wanted::of(&f, &merge.database, None, text).ok()?;
+    (!wanted.lacks_database(catalog)).then(|| wanted.among(catalog, Some(merge)))?.ok()
 }
 
 /// The virtual columns that tell which of several tables a row is of, and how much of that is read.

@@ -2,6 +2,7 @@
 
 use super::{Binder, Scope, Source, Target};
 use crate::expr::Expr;
+use crate::func::{EvalContext, NamePattern, those_that};
 use crate::sql::ast;
 use olly_types::{Code, Error, Result, Type};
 use std::collections::{HashMap, HashSet};
@@ -68,15 +69,15 @@ impl<'a> Binder<'a> {
                 ast::ColumnsPattern::Regex(re) => {
                     // What finds no column adds no node, so nobody else would look.
                     self.env.cancel.check()?;
-                    let re = regex(re)?;
-                    self.picked_columns(&m.qualifier, &|name| re.is_match(name.as_bytes()), s)?
+                    let re = NamePattern::new(re, Some(&self.env.context))?;
+                    self.picked_columns(&m.qualifier, &|name| re.finds(name), s)?
                 }
                 ast::ColumnsPattern::List(list) if m.qualifier.is_empty() => self.listed_columns(list, s)?,
                 // Behind a table's name the list is a pattern too: it gives no order, and may name what is not there.
                 ast::ColumnsPattern::List(list) => {
                     self.env.cancel.check()?;
                     let names: HashSet<String> = list.iter().map(crate::sql::column_name).collect();
-                    self.picked_columns(&m.qualifier, &|name| names.contains(name), s)?
+                    self.picked_columns(&m.qualifier, &|name| Ok(names.contains(name)), s)?
                 }
             },
             _ => return Ok(None),
@@ -101,21 +102,20 @@ impl<'a> Binder<'a> {
     fn picked_columns<'q>(
         &self,
         qualifier: &[ast::Ident],
-        fits: &dyn Fn(&str) -> bool,
+        fits: &dyn Fn(&str) -> Result<bool>,
         s: &mut Scope<'q>,
     ) -> Result<Vec<(String, Item)>> {
         match self.places(qualifier, s, true) {
-            Ok(mut places) => {
+            Ok(places) => {
                 if !s.is_stored && self.elements(qualifier, s)?.is_some() {
                     return Err(table_and_value(qualifier));
                 }
-                places.retain(|(_, _, name)| fits(name));
+                let places = those_that(places, |(_, _, name)| fits(name))?;
                 self.matched(places, !qualifier.is_empty(), s)
             }
             Err(no_table) => {
-                let mut elements = self.elements(qualifier, s)?.ok_or(no_table)?;
-                elements.retain(|(name, _)| fits(name));
-                Ok(elements)
+                let elements = self.elements(qualifier, s)?.ok_or(no_table)?;
+                those_that(elements, |(name, _)| fits(name))
             }
         }
     }
@@ -356,7 +356,7 @@ impl<'a> Binder<'a> {
             for t in transformers {
                 self.env.cancel.check()?;
                 match t {
-                    _ if column && leaves_out(t, &name)? => continue 'items,
+                    _ if column && leaves_out(t, &name, &self.env.context)? => continue 'items,
                     ast::Transformer::Replace { items, .. } if column => {
                         if let Some((e, _)) = items.iter().find(|(_, n)| n.value == name) {
                             item.expr = s.unreplaced(|s| self.expr(e, s))?;
@@ -433,10 +433,10 @@ pub(super) fn transformers(e: &ast::Expr) -> &[ast::Transformer] {
 }
 
 /// Whether it is an EXCEPT of this column.
-pub(super) fn leaves_out(transformer: &ast::Transformer, column: &str) -> Result<bool> {
+pub(super) fn leaves_out(transformer: &ast::Transformer, column: &str, context: &EvalContext) -> Result<bool> {
     Ok(match transformer {
         ast::Transformer::Except { columns, .. } => columns.iter().any(|c| c.value == column),
-        ast::Transformer::ExceptRegex { pattern } => regex(pattern)?.is_match(column.as_bytes()),
+        ast::Transformer::ExceptRegex { pattern } => NamePattern::new(pattern, Some(context))?.finds(column)?,
         _ => false,
     })
 }
@@ -482,18 +482,6 @@ fn element_names(ty: &Type) -> Vec<String> {
 /// Whether a column of USING stands for a table's own: that of its JOIN, or of a later one.
 fn is_merged(s: &Scope<'_>, table: usize, name: &str) -> bool {
     s.sources.iter().skip(table).any(|source| source.using.iter().any(|own| own == name))
-}
-
-/// The pattern of `COLUMNS('…')`.
-pub(crate) fn regex(pattern: &[u8]) -> Result<regex::bytes::Regex> {
-    let text = String::from_utf8_lossy(pattern);
-    let bad = |e: &dyn std::fmt::Display| {
-        Error::new(Code::CannotParseRegexp, format!("COLUMNS pattern '{text}' cannot be compiled: {e}"))
-    };
-    regex::bytes::RegexBuilder::new(&crate::func::re2::to_regex(&text).map_err(|e| bad(&e))?)
-        .size_limit(1 << 20)
-        .build()
-        .map_err(|e| bad(&e))
 }
 
 /// Whether a name in the list of COLUMNS is an alias that a column or its items have for themselves (`k AS k`). Beside `t.k AS k` it is the column.

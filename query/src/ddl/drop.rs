@@ -111,7 +111,7 @@ fn truncate_database(env: &Arc<QueryEnv>, d: &ast::DropStatement, database: &str
         propose(env, CatalogCommand::Together(tables.iter().map(drop).collect()))?;
         return Ok(());
     };
-    let tables = show::like(wanted.as_ref(), tables, |t| &t.name)?;
+    let tables = show::like(env, wanted.as_ref(), tables, |t| &t.name)?;
     let mut meant = tables.iter().map(|t| holder(env, t)).collect::<Result<Vec<_>>>()?;
     // Views have the rows of others.
     meant.retain(|own| own.view.is_none());

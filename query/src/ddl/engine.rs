@@ -2,6 +2,7 @@
 
 use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
+use crate::func::NamePattern;
 use crate::sql::ast;
 use crate::sql::display::format_expr;
 use crate::sql::rewrite::columns_read;
@@ -233,7 +234,7 @@ pub(super) fn check_idle_arguments(env: &Arc<QueryEnv>, c: &ast::CreateTable, ta
             super::columns::refuse(is_word(strictness, &["ANY"]) && is_word(kind, &["FULL"]), "ANY FULL JOIN")
         }
         (Engine::Merge, [database, tables]) => {
-            crate::bind::inside_regexp(database).into_iter().chain([tables]).try_for_each(pattern)
+            crate::bind::inside_regexp(database).into_iter().chain([tables]).try_for_each(|e| pattern(env, e))
         }
         (Engine::File, [_]) => match settled(env, args, 1).pop().map(|e| e.kind) {
             Some(ast::ExprKind::Literal(ast::Literal::String(name))) => {
@@ -246,11 +247,9 @@ pub(super) fn check_idle_arguments(env: &Arc<QueryEnv>, c: &ast::CreateTable, ta
 }
 
 /// A regular expression of a Merge table, as far as it is written out.
-fn pattern(e: &ast::Expr) -> Result<()> {
+fn pattern(env: &QueryEnv, e: &ast::Expr) -> Result<()> {
     match &e.kind {
-        ast::ExprKind::Literal(ast::Literal::String(text)) => {
-            crate::bind::pattern_of(&String::from_utf8_lossy(text)).map(drop)
-        }
+        ast::ExprKind::Literal(ast::Literal::String(text)) => NamePattern::new(text, Some(&env.context)).map(drop),
         ast::ExprKind::Literal(_) => Err(Error::new(Code::BadArguments, "A regular expression must be a text")),
         _ => Ok(()),
     }

@@ -159,8 +159,14 @@ fn defined_table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Arc<Table
 }
 
 /// Those whose names a statement's LIKE lets through; all where it has none.
-pub(super) fn like<T>(filter: Option<&LikeFilter>, all: Vec<T>, name: fn(&T) -> &str) -> Result<Vec<T>> {
+pub(super) fn like<T>(
+    env: &QueryEnv,
+    filter: Option<&LikeFilter>,
+    all: Vec<T>,
+    name: fn(&T) -> &str,
+) -> Result<Vec<T>> {
     let Some(filter) = filter else { return Ok(all) };
+    let _metered = meter::enter(&env.context);
     let (pattern, mut wanted) = (like_regex(&filter.pattern, filter.case_insensitive)?, Vec::new());
     for one in all {
         if pattern.is_match(name(&one).as_bytes())? != filter.not {
@@ -180,7 +186,7 @@ fn filtered(env: &Arc<QueryEnv>, names: Vec<String>, f: &ShowFilter, column: &st
     if f.filter.is_some() {
         return Err(Error::unsupported("SHOW … WHERE"));
     }
-    let mut names = like(f.like.as_ref(), names, String::as_str)?;
+    let mut names = like(env, f.like.as_ref(), names, String::as_str)?;
     names.sort();
     if let Some(limit) = &f.limit {
         let limit = with_binder(env, |b| b.standalone(limit, &[]))?;

@@ -260,18 +260,22 @@ pub(super) fn regex_of(pattern: &[u8], any_case: bool) -> Result<Regex> {
 /// A pattern of `multiMatchAny` and its like.
 pub(super) fn regex_with_spaces_of_perl(pattern: &[u8]) -> Result<Regex> {
     let (text, bytes) = characters(pattern);
-    built(&text, super::re2::with_spaces_of_perl(&text), bytes, false)
+    built(&text, super::re2::with_spaces_of_perl(&text), in_functions(bytes, false))
 }
 
 fn regex_in(pattern: &str, bytes: bool, any_case: bool) -> Result<Regex> {
-    built(pattern, super::re2::to_regex(pattern), bytes, any_case)
+    built(pattern, super::re2::to_regex(pattern), in_functions(bytes, any_case))
+}
+
+fn in_functions(bytes: bool, any_case: bool) -> Reading {
+    Reading { any_case, bytes, dot_is_all: true }
 }
 
 /// Bytes that the reading of a pattern takes without asking: a short statement runs however full the memory is.
 const UNASKED: usize = 1 << 20;
 
 /// `read`: the pattern in the syntax of the library.
-fn built(pattern: &str, read: Result<String, String>, bytes: bool, any_case: bool) -> Result<Regex> {
+pub(super) fn built(pattern: &str, read: Result<String, String>, reading: Reading) -> Result<Regex> {
     let bad = |e: &dyn std::fmt::Display| {
         Error::new(
             Code::CannotParseRegexp,
@@ -279,16 +283,15 @@ fn built(pattern: &str, read: Result<String, String>, bytes: bool, any_case: boo
         )
     };
     let mut read = read.map_err(|e| bad(&e))?;
-    let wanted = super::re2::bytes_to_read(&read, any_case).map_err(|e| bad(&e))?;
+    let wanted = super::re2::bytes_to_read(&read, reading.any_case).map_err(|e| bad(&e))?;
     // Also where this one needs little: those of the rows before are kept, and count by now.
     meter::ahead(wanted.saturating_sub(UNASKED))?;
-    if bytes {
+    if reading.bytes {
         let byte = |c: char| if c.is_ascii() { c.to_string() } else { format!("\\x{:02X}", u32::from(c)) };
         read = read.chars().map(byte).collect();
     }
     // Before its reason the library quotes the pattern, which is not as it was written.
-    Regex::new(&read, Reading { any_case, bytes, dot_is_all: true })
-        .map_err(|e| bad(&e.rsplit("\nerror: ").next().unwrap_or_default()))
+    Regex::new(&read, reading).map_err(|e| bad(&e.rsplit("\nerror: ").next().unwrap_or_default()))
 }
 
 fn compile(pattern: &[u8]) -> Result<Regex> {
@@ -302,7 +305,7 @@ fn compile_test(pattern: &[u8], any_case: bool) -> Result<Regex> {
     if any_case && bytes && !pattern.iter().any(|b| b"^$.[]()?*+{}|\\".contains(b)) {
         return regex_in("$.", true, false);
     }
-    built(&text, super::re2::without_groups(&text), bytes, any_case)
+    built(&text, super::re2::without_groups(&text), in_functions(bytes, any_case))
 }
 
 /// A LIKE pattern as a regular expression, as ClickHouse makes it: what `%` at an end stands for may be no UTF-8, for it is no part of

@@ -7,6 +7,7 @@ use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, readonly, stream, with_binder};
 use crate::engine::{Block, BlockSink, BlockSource, Used};
 use crate::exec::QueryEnv;
+use crate::func::{EvalContext, NamePattern, those_that};
 use crate::sql::ast::{self, InsertColumns, InsertSource, InsertTarget};
 use crate::sql::lexer::{Lexer, TokenKind};
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
@@ -25,7 +26,11 @@ pub struct Pending {
 }
 
 /// The columns an INSERT names, or all that can be inserted into.
-pub fn target_columns(schema: &TableSchema, columns: &InsertColumns) -> Result<Vec<(String, Type)>> {
+pub fn target_columns(
+    schema: &TableSchema,
+    columns: &InsertColumns,
+    context: &EvalContext,
+) -> Result<Vec<(String, Type)>> {
     let all = || schema.columns.iter().filter(|c| c.insertable());
     match columns {
         InsertColumns::All => {
@@ -70,13 +75,14 @@ pub fn target_columns(schema: &TableSchema, columns: &InsertColumns) -> Result<V
                     ast::ExprKind::Identifier(parts) => matches!(parts.as_slice(), [whole] if whole.quoted),
                     _ => true,
                 };
-                names
-                    .extend(matched(schema, e)?.into_iter().map(|name| ast::Ident { quoted, ..ast::Ident::new(name) }));
+                names.extend(
+                    matched(schema, e, context)?.into_iter().map(|name| ast::Ident { quoted, ..ast::Ident::new(name) }),
+                );
             }
             if names.is_empty() {
                 return Err(Error::new(Code::EmptyListOfColumnsPassed, "Empty list of columns to insert"));
             }
-            target_columns(schema, &InsertColumns::List(names))
+            target_columns(schema, &InsertColumns::List(names), context)
         }
     }
 }
@@ -88,7 +94,7 @@ fn without_table<'n>(schema: &TableSchema, name: &'n str) -> Option<&'n str> {
 }
 
 /// The names for which an item among the columns of an INSERT stands.
-fn matched(schema: &TableSchema, e: &ast::Expr) -> Result<Vec<String>> {
+fn matched(schema: &TableSchema, e: &ast::Expr, context: &EvalContext) -> Result<Vec<String>> {
     let dotted = |parts: &[ast::Ident]| parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join(".");
     let (qualifier, pattern, transformers) = match &e.kind {
         ast::ExprKind::Asterisk(star) => (&star.qualifier, None, &star.transformers),
@@ -101,11 +107,11 @@ fn matched(schema: &TableSchema, e: &ast::Expr) -> Result<Vec<String>> {
     }
     let mut names: Vec<String> = match pattern {
         Some(ast::ColumnsPattern::List(list)) => list.iter().map(crate::sql::column_name).collect(),
-        _ => target_columns(schema, &InsertColumns::All)?.into_iter().map(|(name, _)| name).collect(),
+        _ => target_columns(schema, &InsertColumns::All, context)?.into_iter().map(|(name, _)| name).collect(),
     };
     if let Some(ast::ColumnsPattern::Regex(pattern)) = pattern {
-        let pattern = crate::bind::regex(pattern)?;
-        names.retain(|name| pattern.is_match(name.as_bytes()));
+        let pattern = NamePattern::new(pattern, Some(context))?;
+        names = those_that(names, |name| pattern.finds(name))?;
     }
     for transformer in transformers {
         match transformer {
@@ -117,8 +123,8 @@ fn matched(schema: &TableSchema, e: &ast::Expr) -> Result<Vec<String>> {
                 names.retain(|name| columns.iter().all(|c| c.value != *name));
             }
             ast::Transformer::ExceptRegex { pattern } => {
-                let pattern = crate::bind::regex(pattern)?;
-                names.retain(|name| !pattern.is_match(name.as_bytes()));
+                let pattern = NamePattern::new(pattern, Some(context))?;
+                names = those_that(names, |name| Ok(!pattern.finds(name)?))?;
             }
             _ => return Err(Error::unsupported("a transformer other than EXCEPT in INSERT's columns")),
         }
@@ -238,7 +244,7 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
     let opened = |table: &Arc<TableSchema>| if open { Arc::new(with_computed(table)) } else { Arc::clone(table) };
     let named = opened(&to.named);
     let listed = matches!(insert.columns, InsertColumns::List(_));
-    let columns = target_columns(if listed { &named } else { &to.named }, &insert.columns)?;
+    let columns = target_columns(if listed { &named } else { &to.named }, &insert.columns, &env.context)?;
     // A session's table is in memory, where a full disk and merges are no hindrance.
     if !to.temporary {
         env.shared.proposer.patient_admission()?;
