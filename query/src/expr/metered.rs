@@ -249,10 +249,21 @@ fn all_bytes(columns: &[ArrayRef]) -> u64 {
     columns.iter().map(|column| spread_bytes(column, 0, column.len())).sum()
 }
 
+/// What the nested ones among them take in the row format, about.
+fn all_encoded_bytes(columns: &[ArrayRef]) -> u128 {
+    let nested = columns.iter().filter(|column| column.data_type().is_nested());
+    nested.map(|column| encoded_bytes(column.as_ref(), 0, column.len())).sum()
+}
+
+/// Whether the row format is a multiple of these columns: so it is of arrays of narrow items, and not of arrays and maps of texts.
+pub fn grows_in_rows(columns: &[ArrayRef]) -> bool {
+    let encoded = all_encoded_bytes(columns);
+    encoded > 0 && encoded > 2 * u128::from(all_bytes(columns))
+}
+
 /// Refuses (241) columns that are about to be put into the row format so many `times`, and would grow beyond measure there.
 pub fn check_growth(columns: &[ArrayRef], times: u64) -> std::result::Result<(), ArrowError> {
-    let nested = columns.iter().filter(|column| column.data_type().is_nested());
-    let once: u128 = nested.map(|column| encoded_bytes(column.as_ref(), 0, column.len())).sum();
+    let once = all_encoded_bytes(columns);
     let made = once.saturating_mul(u128::from(times));
     if made > MUCH_ENCODED && once > MOST_GROWTH * u128::from(all_bytes(columns)) {
         let text = format!("Memory limit exceeded: keys that are nested so deep would take {made} bytes to compare");

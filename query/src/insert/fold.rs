@@ -40,13 +40,14 @@ pub(super) fn wanted(env: &QueryEnv, schema: &TableSchema, columns: &[(ColumnId,
     if keys.is_empty() || folding == Folding::Summing || schema.columns.iter().any(is_changed) {
         return Ok(true);
     }
-    if let Some(nested) = keys.iter().find(|key| key.data_type().is_nested()) {
+    let keys = super::part_order::to_compare(&keys)?;
+    if let Some(first) = keys.first().filter(|_| metered::grows_in_rows(&keys)) {
         let compare = super::part_order::row_order(&keys, std::iter::repeat(false))?;
-        let mut rows: Vec<usize> = (0..nested.len()).collect();
+        let mut rows: Vec<usize> = (0..first.len()).collect();
         rows.sort_unstable_by(|a, b| compare(*a, *b));
         return Ok(rows.windows(2).any(|pair| matches!(pair, [a, b] if compare(*a, *b).is_eq())));
     }
-    let rows = metered::keys(&super::part_order::to_compare(&keys)?)?;
+    let rows = metered::keys(&keys)?;
     let mut seen: HashSet<&[u8]> = HashSet::with_capacity(rows.num_rows());
     Ok((0..rows.num_rows()).any(|row| !seen.insert(rows.row(row).data())))
 }

@@ -46,12 +46,12 @@ pub(super) fn to_compare(key: &[ArrayRef]) -> Result<Vec<ArrayRef>> {
 /// How two rows compare, by their numbers.
 type RowOrder = Box<dyn Fn(usize, usize) -> Ordering>;
 
-/// The order by a key, whose columns are `descending` or not. Nested values are compared where they stand: the row format, which is
-/// faster for others, takes some 20 bytes for each item of an array.
+/// The order by a key, whose columns are `descending` or not. Arrays of narrow items are compared where they stand, item by item: the
+/// row format, in which a whole map of attributes is compared at once, takes some 20 bytes for each.
 pub(super) fn row_order(key: &[ArrayRef], descending: impl Iterator<Item = bool>) -> Result<RowOrder> {
     let key = to_compare(key)?;
     let columns = key.iter().zip(descending.map(|descending| SortOptions { descending, nulls_first: descending }));
-    if key.iter().any(|array| array.data_type().is_nested()) {
+    if metered::grows_in_rows(&key) {
         let columns: Vec<SortColumn> = columns
             .map(|(array, options)| SortColumn { values: ArrayRef::clone(array), options: Some(options) })
             .collect();
@@ -126,6 +126,7 @@ mod tests {
     use arrow::array::ListArray;
     use arrow::datatypes::UInt8Type;
     use olly_types::budget::Budget;
+    use olly_types::{Type, Value};
     use std::sync::Arc;
 
     fn lists(rows: Vec<Vec<Option<u8>>>) -> [ArrayRef; 1] {
@@ -135,6 +136,7 @@ mod tests {
     #[test]
     fn arrays_compare_as_in_the_row_format() {
         let key = lists(vec![vec![Some(2)], vec![], vec![None], vec![Some(1), None], vec![Some(1)], vec![Some(2)]]);
+        assert!(metered::grows_in_rows(&key));
         for descending in [false, true] {
             let options = SortOptions { descending, nulls_first: descending };
             let field = SortField::new_with_options(key[0].data_type().clone(), options);
@@ -144,6 +146,14 @@ mod tests {
                 assert_eq!(compare(a, b), rows.row(a).cmp(&rows.row(b)), "{a} and {b}, descending: {descending}");
             }
         }
+    }
+
+    #[test]
+    fn maps_of_texts_are_compared_in_the_row_format() {
+        let pair = (Value::Bytes([b'k'].into()), Value::Bytes([b'v'].into()));
+        let ty = Type::Map(Type::String.into(), Type::String.into());
+        let key = metered::array_of(&[Value::Map(vec![pair; 10].into())], &ty).unwrap();
+        assert!(!metered::grows_in_rows(&[key]));
     }
 
     #[test]
