@@ -6,7 +6,7 @@ use super::behind::readable;
 use super::changed::{Partition, Placed, outputs};
 use super::{Binder, cast};
 use crate::expr::Expr;
-use crate::plan::{Bound, Col, Plan, SortKey};
+use crate::plan::{Bound, Col, SortKey};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, Error, Result, Type, Value};
 

@@ -12,7 +12,7 @@ use super::select::filter;
 use super::{Binder, Scope, cast};
 use crate::exec::runs::RunPlan;
 use crate::expr::Expr;
-use crate::plan::{AggCall, Bound, Col, Plan, Scan, SortKey};
+use crate::plan::{AggCall, Bound, Col, Scan, SortKey};
 use crate::sql::ast;
 use olly_types::rows::GROUP_BYTES;
 use olly_types::schema::TableSchema;
