@@ -150,7 +150,7 @@ mod tests {
 
     #[test]
     fn maps_of_texts_are_compared_in_the_row_format() {
-        let pair = (Value::Bytes([b'k'].into()), Value::Bytes([b'v'].into()));
+        let pair = (Value::Bytes((*b"k").into()), Value::Bytes((*b"v").into()));
         let ty = Type::Map(Type::String.into(), Type::String.into());
         let key = metered::array_of(&[Value::Map(vec![pair; 10].into())], &ty).unwrap();
         assert!(!metered::grows_in_rows(&[key]));
