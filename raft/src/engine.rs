@@ -393,6 +393,9 @@ impl Opener<'_> {
             return Err(Error::fatal(Code::CorruptedData, message));
         }
         let replayed = LogIndex(log.last().unwrap_or(0));
+        if let Some(data) = &data {
+            data.store.replays_to(replayed);
+        }
         let network = Network { group: id.0, transport: self.setup.transport.clone() };
         let config = group::config(id, self.setup.transport.is_none(), self.setup.heartbeat_ms)?;
         let raft = Raft::new(identity.node.0, config, network, log.clone(), machine).await.map_err(|e| fatal(&e))?;
@@ -403,6 +406,7 @@ impl Opener<'_> {
             replayed,
             data,
             queue: Queue::default(),
+            passed: Default::default(),
             entries_in_flight: options.entries_in_flight.max(1),
             counters: Default::default(),
             poison: self.poison.clone(),

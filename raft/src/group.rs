@@ -14,6 +14,7 @@ use tokio::sync::watch;
 use crate::data_machine::{DataMachine, Held, StoreSchemas};
 use crate::log_store::LogStore;
 use crate::metrics::GroupMetrics;
+use crate::passed::Passed;
 use crate::poison::Poison;
 use crate::queue::{Queue, not_leader, unknown};
 use crate::types::{Outcome, Proposal, Raft};
@@ -37,6 +38,7 @@ pub(crate) struct Group {
     /// None for the catalog.
     pub(crate) data: Option<DataMachine>,
     pub(crate) queue: Queue,
+    pub(crate) passed: Passed,
     pub(crate) entries_in_flight: usize,
     pub(crate) counters: Counters,
     pub(crate) poison: Poison,
@@ -50,7 +52,6 @@ pub(crate) fn shutting_down() -> Error {
     Error::retry(Code::Aborted, "The server is shutting down")
 }
 
-/// The table does not exist, or does not any more.
 /// Rows are of a version that the group forgets: the client must look the table up again.
 pub(crate) fn altered_meanwhile() -> Error {
     Error::retry(Code::Aborted, "The table was altered meanwhile")
@@ -88,8 +89,8 @@ impl Group {
     }
 
     /// The bytes of an entry; schemas are those that the group has registered. A write to a table that was dropped meanwhile is
-    /// refused, as is one of a very old version: the group will forget these, and could not read the entry any more. What is applied
-    /// here has the columns that the bytes have.
+    /// refused, as is one of a very old version: the group will forget these, and could not read the entry any more. The caller holds
+    /// a [pass](Passed::pass) until Raft has the bytes. What is applied here has the columns that they have.
     pub(crate) fn encode(&self, entry: &mut Entry) -> Result<Vec<u8>> {
         let Some(data) = &self.data else {
             return Err(Error::new(Code::LogicalError, "The catalog group takes no rows"));
@@ -153,6 +154,11 @@ impl Group {
 
     /// Proposes a command other than a write.
     pub(crate) async fn command(&self, command: Command) -> Result<Outcome> {
+        // At these the store forgets old versions and dropped tables.
+        if matches!(command, Command::RegisterSchema(_) | Command::DropTable(_) | Command::Truncate(_)) {
+            self.passed.drained().await;
+        }
+        let _pass = self.passed.pass();
         self.propose(self.proposal(TenantId(0), command)?).await
     }
 

@@ -33,6 +33,7 @@ mod metrics;
 mod network;
 mod node;
 mod options;
+mod passed;
 mod poison;
 mod queue;
 mod rewrite;

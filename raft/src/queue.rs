@@ -158,6 +158,7 @@ impl Group {
             answers.push((w.answer, w.permit));
         }
         let mut entry = Entry { tenant, proposed_at: self.now(), command: Command::Write { requests } };
+        let _pass = self.passed.pass();
         let mut encoded = self.encode(&mut entry);
         // Several are halved first.
         while encoded.is_err()

@@ -246,16 +246,18 @@ impl Engine {
             let coming: u64 = rewrite.rows.iter().map(|s| s.batch.rows as u64).sum();
             let staged_rows = staged_rows(&**store, table, staging).map(|there| there + coming);
             let told = Told { group: id, table, parts, staging, staged_rows };
-            proposals.push((group, group.proposal(tenant, Command::Rewrite(rewrite))?, told));
+            let pass = group.passed.pass();
+            proposals.push((group, pass, group.proposal(tenant, Command::Rewrite(rewrite))?, told));
         }
         if needs_room {
             self.gate.has_space()?;
         }
         self.rewrites.fetch_add(1, SeqCst);
         let mut proposed = Vec::with_capacity(proposals.len());
-        for (group, proposal, told) in proposals {
+        for (group, pass, proposal, told) in proposals {
             proposed.push(async move {
                 let outcome = group.propose(proposal).await;
+                drop(pass);
                 outcome.map(|outcome| (!matches!(outcome, Outcome::Refused(_))).then_some(told))
             });
         }

@@ -138,6 +138,10 @@ impl Store for ShardStore {
         self.shard.takes(table)
     }
 
+    fn replays_to(&self, last: LogIndex) {
+        self.shard.replays_to(last);
+    }
+
     fn is_outdated(&self, table: TableId, version: SchemaVersion) -> bool {
         self.shard.is_outdated(table, version)
     }

@@ -360,3 +360,20 @@ fn read_back(engine: &crate::engine::Engine, table: olly_types::TableId) -> u64 
         |g: &std::sync::Arc<crate::group::Group>| g.data().unwrap().store.totals(olly_types::TenantId(0), table);
     engine.data.iter().map(|g| totals(g).unwrap().0).sum()
 }
+
+#[test]
+fn a_definition_changes_behind_the_writes_that_have_passed() {
+    runtime().block_on(async {
+        let runner = Runner::new(open(&SimDisk::new()).await.unwrap());
+        let engine = &runner.engine;
+        engine.run_ddl(create("t0")).await.unwrap();
+        let (table, group) = (runner.table(0).unwrap().id, engine.group(olly_types::GroupId(1)).unwrap());
+        let pass = group.passed.pass();
+        let mut dropping = std::pin::pin!(engine.run_ddl(drop_table("t0")));
+        assert!(tokio::time::timeout(std::time::Duration::from_millis(200), &mut dropping).await.is_err());
+        assert!(group.data().unwrap().store.takes(table));
+        drop(pass);
+        dropping.await.unwrap();
+        assert!(!group.data().unwrap().store.takes(table));
+    });
+}

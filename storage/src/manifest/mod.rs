@@ -38,7 +38,7 @@ pub(crate) struct Manifest {
     file: Arc<dyn File>,
     /// Where the next edit goes.
     end: u64,
-    /// Bytes of the edit that began the file.
+    /// Bytes of the edit that began the file, less what the state has forgotten since.
     base: u64,
     /// Whether the reserve is there.
     reserve: bool,
@@ -369,6 +369,11 @@ impl Manifest {
             }
         }
         self.hold_back()
+    }
+
+    /// The state has lost so many bytes without an edit. A start would read them again, so the file is rewritten the sooner.
+    pub fn note_forgotten(&mut self, bytes: u64) {
+        self.base = self.base.saturating_sub(bytes);
     }
 
     /// Replaces everything by another state (a snapshot from elsewhere), durably.

@@ -12,10 +12,6 @@ use olly_types::rows::RowSet;
 use olly_types::{LogIndex, PartId, TableId};
 use std::sync::Arc;
 
-/// Schemas of a dropped table are kept for this many entries after the last that names it: another write that was on its way
-/// when the table was dropped may follow. None sets out after that (`Shard::takes`).
-const DROPPED_KEPT: u64 = 10_000;
-
 impl Shard {
     /// Applies an entry. Entries come in log order; one that is applied already is skipped where it has had its effect.
     ///
@@ -33,23 +29,20 @@ impl Shard {
             Command::DropParts { .. } | Command::SetAside { .. } if over => {}
             Command::Write { requests } => {
                 for (ordinal, request) in requests.iter().enumerate() {
-                    request.sections.iter().for_each(|section| inner.note_named(index, section));
                     let written = self.write(&mut inner, index, ordinal as u32, entry, request)?;
                     out.written.push(written);
                 }
             }
             Command::RegisterSchema(schema) => {
-                inner.note_registered(index, schema);
                 let known = inner.tables.get(&schema.id);
                 if known.is_none_or(|t| t.version(schema.version).is_none()) {
-                    let table = inner.tables.entry(schema.id).or_insert_with(Table::empty);
-                    let place = table.schemas.partition_point(|s| s.version < schema.version);
-                    table.schemas.insert(place, Arc::clone(schema));
+                    inner.tables.entry(schema.id).or_insert_with(Table::empty).versions.insert(schema);
                     inner.note_versions(schema.id);
                     inner.pending.push(Pending::from(Op::Schema(Arc::clone(schema))));
                     self.persist_later(&mut inner, index, entry);
                     out.queued = true;
                 }
+                inner.note_registered(index, schema.id, schema.version);
             }
             Command::Truncate(table) => {
                 if clear(&mut inner, *table, index) {
@@ -105,7 +98,6 @@ impl Shard {
             Command::ForgetIds { table, partition: None } => inner.dedup.clear(index, *table),
             Command::ForgetIds { table, partition: Some(name) } => inner.dedup.clear_partition(index, *table, name),
             Command::Rewrite(rewrite) => {
-                rewrite.rows.iter().for_each(|section| inner.note_named(index, section));
                 if let Some(t) = inner.tables.get_mut(&rewrite.table) {
                     t.named = index;
                 }
@@ -196,19 +188,7 @@ impl Shard {
         if !inner.jobs.iter().any(waiting) {
             inner.queue(index, entry.proposed_at.0, TableId(0), JobKind::Persist);
         }
-        let applied = inner.next_index();
-        // A replay starts behind what the manifest covers: every entry that names the table must lie below that, or it could
-        // no longer be decoded when another table holds the log back.
-        let covered = inner.durable.map_or(0, |p| p.index.0);
-        let forgettable = |t: &Table| {
-            let last = t.dropped.map(|d| d.max(t.named));
-            last.is_some_and(|last| last < covered && last + DROPPED_KEPT < applied)
-        };
-        let old: Vec<TableId> = inner.tables.iter().filter(|(_, t)| forgettable(t)).map(|(id, _)| *id).collect();
-        for id in old {
-            inner.tables.remove(&id);
-            inner.pending.push(Pending::from(Op::Forget(id)));
-        }
+        inner.forget_dropped(index);
     }
 }
 

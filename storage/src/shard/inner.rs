@@ -2,6 +2,7 @@
 
 use super::dedup::Dedup;
 use super::types::{Lane, LogPosition, ShardOptions};
+use super::versions::{Needless, Versions};
 use crate::build::merge;
 use crate::error::{Error, Result};
 use crate::manifest::{MergeEntry, Op, Overtaken, PartEntry, State};
@@ -61,7 +62,7 @@ pub(crate) struct AsidePart {
 }
 
 pub(crate) struct Table {
-    pub schemas: Vec<Arc<TableSchema>>,
+    pub versions: Versions,
     pub active: Memtable,
     pub frozen: Vec<Frozen>,
     pub parts: BTreeMap<PartId, OpenPart>,
@@ -80,7 +81,7 @@ impl Table {
     /// Nothing but a place for schemas, until the first of them comes.
     pub fn empty() -> Table {
         Table {
-            schemas: Vec::new(),
+            versions: Versions::default(),
             active: Memtable::default(),
             frozen: Vec::new(),
             parts: BTreeMap::new(),
@@ -111,10 +112,10 @@ impl Table {
         self.parts.get(&id).map(|p| &p.entry).or_else(aside)
     }
     pub fn schema(&self) -> Option<&Arc<TableSchema>> {
-        self.schemas.last()
+        self.versions.newest()
     }
     pub fn version(&self, version: SchemaVersion) -> Option<&Arc<TableSchema>> {
-        self.schemas.get(self.schemas.binary_search_by_key(&version, |s| s.version).ok()?)
+        self.versions.get(version)
     }
     /// First index of a row that is only in memory.
     pub fn first_index(&self, except: Option<u64>) -> Option<u64> {
@@ -283,8 +284,10 @@ pub(crate) struct Inner {
     pub overtaken: BTreeMap<(u64, PartId), Overtaken>,
     /// The schema versions that the jobs of some entries had before the start. The manifest may know newer ones.
     pub versions: BTreeMap<u64, SchemaVersion>,
-    /// Entries that brought a version of a table and make an old one needless, until the manifest covers them.
-    pub registered: VecDeque<(u64, TableId, SchemaVersion)>,
+    /// Old versions of tables that wait for the manifest to cover an entry, in the order of these.
+    pub needless: VecDeque<Needless>,
+    /// The last entry that the log had at the start.
+    pub replayed: u64,
     pub leftovers: super::leftovers::Pause,
     /// Flushes and merges done since the shard was opened.
     pub flushes: u64,
@@ -340,7 +343,7 @@ impl Inner {
                 aside.insert(entry.id, AsidePart { label: *label, entry: entry.clone(), reader });
             }
             let table = Table {
-                schemas: t.schemas.clone(),
+                versions: Versions::of(&t.schemas),
                 parts,
                 lost,
                 aside,

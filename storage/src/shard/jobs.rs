@@ -477,7 +477,8 @@ impl Shard {
         let done: Vec<Pending> = inner.pending.drain(..pending).collect();
         inner.dedup.written(written);
         inner.durable = through.checked_sub(1).and_then(|i| manifest.state.position(i));
-        inner.forget_versions(&mut manifest.state);
+        let forgotten = inner.forget_versions(&mut manifest.state);
+        manifest.note_forgotten(forgotten);
         inner.overtaken.retain(|(index, _), _| *index >= through);
         install(&mut inner);
         drop(inner);

@@ -399,24 +399,74 @@ fn old_versions_are_forgotten_once_the_log_names_them_no_more() {
     let next = log.len() as u64;
     shard.apply(at(next), &entry(0, next, Command::Flush { table: first.id })).unwrap();
     run_all(&shard);
-    assert_eq!([1, 200, 201, 1200].map(|n| known(&shard, n)), [false, false, true, true]);
+    assert_eq!([1, 199, 200, 1200].map(|n| known(&shard, n)), [false, false, true, true]);
     assert_eq!(ordered(read(&shard, 0, &of(1200))), ordered(rows(0..10)));
 }
 
-#[test]
-fn a_version_stays_for_a_very_late_write_that_an_earlier_build_took() {
-    use olly_types::SchemaVersion;
-    let (env, first) = (Env::sim(18), logs(1));
-    let of = |n: u32| Arc::new(TableSchema { version: SchemaVersion(n), ..(*first).clone() });
-    let mut log: Vec<Command> = [1, 1200].map(|n| Command::RegisterSchema(of(n))).into();
-    log.push(write(&of(1), None, &rows(0..10)));
-    let shard = open(&env);
-    for (index, command) in (0..).zip(log) {
+/// A version of a table whose definition has 3 MiB.
+fn large(table: u32, version: u32) -> Arc<TableSchema> {
+    let (version, comment) = (olly_types::SchemaVersion(version), "c".repeat(3 << 20));
+    Arc::new(TableSchema { version, comment, ..(*logs(table)).clone() })
+}
+
+/// Applies a command behind all others, then the flushes that are asked for, and runs the jobs.
+fn lead(shard: &Shard, command: Command) {
+    let apply = |command| {
+        let index = shard.applied().map_or(0, |last| last.index.0 + 1);
         shard.apply(at(index), &entry(0, index, command)).unwrap();
+        run_all(shard);
+    };
+    apply(command);
+    let due = shard.needs(UnixNanos(TIME), LogHeld::default());
+    due.into_iter().filter(|c| matches!(c, Command::Flush { .. })).for_each(apply);
+}
+
+#[test]
+fn few_large_versions_are_kept_though_rows_hold_the_log_back() {
+    let env = Env::sim(18);
+    let kept = |shard: &Shard| (1..=20).filter(|n| shard.schema(logs(1).id, large(1, *n).version).is_some()).count();
+    let shard = open(&env);
+    for n in 1..=20 {
+        lead(&shard, Command::RegisterSchema(large(1, n)));
+        // The oldest that may set out, and so in the next round one that was on its way.
+        let oldest = large(1, n.saturating_sub(3).max(1));
+        lead(&shard, write(&oldest, None, &rows(u64::from(n)..u64::from(n) + 1)));
+        assert!(kept(&shard) <= 6, "{} at {n}", kept(&shard));
     }
-    run_all(&shard);
-    assert!(shard.schema(first.id, SchemaVersion(1)).is_some());
-    shard.apply(at(3), &entry(0, 3, Command::Flush { table: first.id })).unwrap();
-    run_all(&shard);
-    assert!(shard.schema(first.id, SchemaVersion(1)).is_none());
+    assert_eq!([17, 18].map(|n| shard.is_outdated(logs(1).id, large(1, n).version)), [true, false]);
+    lead(&shard, Command::Flush { table: logs(1).id });
+    assert_eq!(kept(&shard), 4);
+    drop(shard);
+    let shard = open(&env);
+    assert!(kept(&shard) <= 10, "{}", kept(&shard));
+    assert_eq!(ordered(read(&shard, 0, &large(1, 20))), ordered(rows(1..21)));
+}
+
+#[test]
+fn large_definitions_of_dropped_tables_go_early() {
+    let shard = open(&Env::sim(19));
+    lead(&shard, Command::RegisterSchema(logs(1)));
+    for n in 2..12 {
+        lead(&shard, write(&logs(1), None, &rows(0..1)));
+        lead(&shard, Command::RegisterSchema(large(n, 1)));
+        lead(&shard, Command::DropTable(logs(n).id));
+        // One that was on its way.
+        lead(&shard, write(&large(n, 1), None, &rows(0..1)));
+        assert!((2..12).filter(|n| shard.schema(logs(*n).id, large(*n, 1).version).is_some()).count() <= 4);
+    }
+}
+
+#[test]
+fn versions_stay_during_the_replay_of_a_log_whose_build_took_older_writes() {
+    let mut log: Vec<Command> = (1..=6).map(|n| Command::RegisterSchema(large(1, n))).collect();
+    log.push(write(&large(1, 1), None, &rows(0..10)));
+    let shard = open(&Env::sim(20));
+    let has_first = || shard.schema(logs(1).id, large(1, 1).version).is_some();
+    shard.replays_to(olly_types::LogIndex(6));
+    for command in log {
+        lead(&shard, command);
+        assert!(has_first());
+    }
+    lead(&shard, Command::Flush { table: logs(1).id });
+    assert!(!has_first());
 }
