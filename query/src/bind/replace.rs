@@ -3,7 +3,7 @@
 //! It is no alias. As in ClickHouse the name keeps its meaning in FROM and QUALIFY, in lambdas, in what an alias that is named stands
 //! for, and in the replacements themselves.
 
-use super::star::{leaves_out, transformers};
+use super::star::{excepted, transformers};
 use super::{Binder, Scope};
 use crate::sql::ast::{self, Transformer};
 use olly_types::Result;
@@ -23,14 +23,12 @@ impl Binder<'_> {
                 Transformer::ApplyFunction { .. } | Transformer::ApplyLambda(..) => break,
             };
             let columns = self.matches(item, s)?.unwrap_or_default();
-            for (e, name) in items.iter().filter(|(_, name)| columns.iter().any(|(own, _)| *own == name.value)) {
-                self.env.cancel.check()?;
-                let gone =
-                    transformers(item).iter().take(at).map(|before| leaves_out(before, &name.value, &self.env.context));
-                if !gone.collect::<Result<Vec<_>>>()?.contains(&true) {
-                    out.push((name.value.as_str(), e));
-                }
-            }
+            let own: Vec<_> =
+                items.iter().filter(|(_, name)| columns.iter().any(|(own, _)| *own == name.value)).collect();
+            let before = transformers(item).split_at(at).0;
+            let gone = excepted(before, own.iter().map(|(_, name)| name.value.as_str()), self.env)?;
+            let left = own.into_iter().zip(gone).filter(|(_, gone)| gone.is_none());
+            out.extend(left.map(|((e, name), _)| (name.value.as_str(), e)));
         }
         Ok(out)
     }

@@ -1,8 +1,9 @@
 //! `*`, `t.*`, `COLUMNS(…)` and their EXCEPT, REPLACE and APPLY.
 
 use super::{Binder, Scope, Source, Target};
+use crate::exec::QueryEnv;
 use crate::expr::Expr;
-use crate::func::{EvalContext, NamePattern, those_that};
+use crate::func::{NamePattern, those_that};
 use crate::sql::ast;
 use olly_types::{Code, Error, Result, Type};
 use std::collections::{HashMap, HashSet};
@@ -349,14 +350,15 @@ impl<'a> Binder<'a> {
                 return Err(Error::new(Code::BadArguments, text));
             }
         }
-        'items: for (name, mut item) in items {
+        let excepted = excepted(transformers, items.iter().map(|(name, _)| name.as_str()), self.env)?;
+        'items: for ((name, mut item), excepted) in items.into_iter().zip(excepted) {
             let mut column = true;
             // What was replaced goes by its new expression to what is applied.
             let (mut written, mut renamed) = (None, false);
-            for t in transformers {
+            for (at, t) in transformers.iter().enumerate() {
                 self.env.cancel.check()?;
                 match t {
-                    _ if column && leaves_out(t, &name, &self.env.context)? => continue 'items,
+                    _ if column && excepted == Some(at) => continue 'items,
                     ast::Transformer::Replace { items, .. } if column => {
                         if let Some((e, _)) = items.iter().find(|(_, n)| n.value == name) {
                             item.expr = s.unreplaced(|s| self.expr(e, s))?;
@@ -432,13 +434,30 @@ pub(super) fn transformers(e: &ast::Expr) -> &[ast::Transformer] {
     }
 }
 
-/// Whether it is an EXCEPT of this column.
-pub(super) fn leaves_out(transformer: &ast::Transformer, column: &str, context: &EvalContext) -> Result<bool> {
-    Ok(match transformer {
-        ast::Transformer::Except { columns, .. } => columns.iter().any(|c| c.value == column),
-        ast::Transformer::ExceptRegex { pattern } => NamePattern::new(pattern, Some(context))?.finds(column)?,
-        _ => false,
-    })
+/// For each of these columns the place of the first EXCEPT that names it, before any APPLY. A pattern is compiled once for all.
+pub(super) fn excepted<'n>(
+    transformers: &[ast::Transformer],
+    columns: impl Iterator<Item = &'n str>,
+    env: &QueryEnv,
+) -> Result<Vec<Option<usize>>> {
+    let mut found: Vec<(&str, Option<usize>)> = columns.map(|name| (name, None)).collect();
+    for (at, transformer) in transformers.iter().enumerate() {
+        let (names, pattern) = match transformer {
+            ast::Transformer::Except { columns, .. } => (&columns[..], None),
+            ast::Transformer::ExceptRegex { pattern } => {
+                (&[][..], Some(NamePattern::new(pattern, Some(&env.context))?))
+            }
+            ast::Transformer::Replace { .. } => continue,
+            ast::Transformer::ApplyFunction { .. } | ast::Transformer::ApplyLambda(..) => break,
+        };
+        for (name, place) in found.iter_mut().filter(|(_, place)| place.is_none()) {
+            env.cancel.check()?;
+            if names.iter().any(|own| own.value == *name) || pattern.as_ref().map_or(Ok(false), |p| p.finds(name))? {
+                *place = Some(at);
+            }
+        }
+    }
+    Ok(found.into_iter().map(|(_, place)| place).collect())
 }
 
 /// ClickHouse means the elements of the value, and stored views mean the columns of the table.

@@ -15,6 +15,8 @@ use crate::plan::udf::to_df;
 use arrow::array::RecordBatch;
 use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
+use datafusion::physical_expr::utils::collect_columns;
+use datafusion::physical_plan::aggregates::PhysicalGroupBy;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
@@ -35,12 +37,15 @@ const GROUP: u64 = 64;
 pub(super) struct ForSetsExec {
     input: Operator,
     sets: u64,
+    /// The columns that the keys are made of.
+    keys: Vec<usize>,
     env: Env,
 }
 
 impl ForSetsExec {
-    pub(super) fn over(input: Operator, sets: usize, env: &Arc<QueryEnv>) -> Operator {
-        Arc::new(ForSetsExec { input, sets: sets as u64, env: Env(Arc::clone(env)) })
+    pub(super) fn over(input: Operator, groups: &PhysicalGroupBy, env: &Arc<QueryEnv>) -> Operator {
+        let keys = groups.expr().iter().flat_map(|(key, _)| collect_columns(key)).map(|c| c.index()).collect();
+        Arc::new(ForSetsExec { input, sets: groups.groups().len() as u64, keys, env: Env(Arc::clone(env)) })
     }
 }
 
@@ -51,14 +56,16 @@ impl DisplayAs for ForSetsExec {
 }
 
 impl ExecutionPlan for ForSetsExec {
-    over_one_input!("ForSetsExec", |own, input| ForSetsExec { input, sets: own.sets, env: own.env.clone() });
+    over_one_input!("ForSetsExec", |own, input| {
+        ForSetsExec { input, sets: own.sets, keys: own.keys.clone(), env: own.env.clone() }
+    });
     fn properties(&self) -> &Arc<PlanProperties> {
         self.input.properties()
     }
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let (input, env) = (self.input.execute(partition, context)?, Arc::clone(&self.env.0));
         let (schema, held) = (input.schema(), env.memory.empty());
-        let parts = Parts { input, sets: self.sets, env, held, rest: None };
+        let parts = Parts { input, sets: self.sets, keys: self.keys.clone(), env, held, rest: None };
         Ok(in_turns(Box::pin(RecordBatchStreamAdapter::new(schema, parts))))
     }
 }
@@ -66,6 +73,7 @@ impl ExecutionPlan for ForSetsExec {
 struct Parts {
     input: SendableRecordBatchStream,
     sets: u64,
+    keys: Vec<usize>,
     env: Arc<QueryEnv>,
     /// For the groups of a wide row that is on its way up.
     held: Reservation,
@@ -80,7 +88,7 @@ impl Parts {
         let bytes = |from: usize, to: usize| (bytes_of(&batch, from, to) + GROUP * (to - from) as u64) * sets;
         let n = fitting_rows(rows, MOST, bytes);
         // Other groups get arrays as plain bytes (`func/row_keys.rs`); these have them in the row format.
-        metered::check_growth(batch.slice(0, n).columns(), sets)?;
+        metered::check_growth(batch.project(&self.keys)?.slice(0, n).columns(), sets)?;
         if n == 1 {
             self.held.resize(bytes(0, 1).saturating_sub(MOST)).map_err(|e| to_df(e.into()))?;
         }

@@ -98,12 +98,12 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
             return Ok(Transformed::yes(guard(join, room.map_or(Counts::All, Counts::Asked))));
         }
         if let Some(stage) = node.downcast_ref::<AggregateExec>() {
-            let sets = stage.group_expr().groups().len();
             return Ok(Transformed::yes(match GroupExec::of(stage, env)? {
                 Some(own) if own.needs_guard() => guard(Arc::new(own), Counts::Buffers),
                 Some(own) => Arc::new(own),
                 None if stage.group_expr().has_grouping_set() => {
-                    guard(over(node, 0, |rows| ForSetsExec::over(rows, sets, env))?, Counts::Buffers)
+                    let groups = stage.group_expr().clone();
+                    guard(over(node, 0, |rows| ForSetsExec::over(rows, &groups, env))?, Counts::Buffers)
                 }
                 None => guard(node, Counts::Buffers),
             }));

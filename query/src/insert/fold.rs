@@ -1,13 +1,12 @@
 //! Rows of a block as the merges of their table would make them: ClickHouse does so while it inserts (`optimize_on_insert`).
 
+use super::part_order::KeyRows;
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, run};
-use crate::expr::metered;
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::{Int8Type, UInt8Type};
 use olly_types::schema::{ColumnDef, Folding, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type};
-use std::collections::HashSet;
 use std::sync::Arc;
 
 /// Complete rows of a table.
@@ -40,16 +39,7 @@ pub(super) fn wanted(env: &QueryEnv, schema: &TableSchema, columns: &[(ColumnId,
     if keys.is_empty() || folding == Folding::Summing || schema.columns.iter().any(is_changed) {
         return Ok(true);
     }
-    let keys = super::part_order::to_compare(&keys)?;
-    if let Some(first) = keys.first().filter(|_| metered::grows_in_rows(&keys)) {
-        let compare = super::part_order::row_order(&keys, std::iter::repeat(false))?;
-        let mut rows: Vec<usize> = (0..first.len()).collect();
-        rows.sort_unstable_by(|a, b| compare(*a, *b));
-        return Ok(rows.windows(2).any(|pair| matches!(pair, [a, b] if compare(*a, *b).is_eq())));
-    }
-    let rows = metered::keys(&keys)?;
-    let mut seen: HashSet<&[u8]> = HashSet::with_capacity(rows.num_rows());
-    Ok((0..rows.num_rows()).any(|row| !seen.insert(rows.row(row).data())))
+    Ok(KeyRows::of(&keys, std::iter::repeat(false))?.has_equal())
 }
 
 /// Whether a column's function may make another value of a single one: a map in order, an array that is shorter.

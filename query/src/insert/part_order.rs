@@ -8,11 +8,12 @@ use arrow::array::{ArrayRef, AsArray, UInt32Array, UInt64Array};
 use arrow::compute::SortOptions;
 use arrow::compute::kernels::sort::{LexicographicalComparator, SortColumn};
 use arrow::datatypes::UInt64Type;
-use arrow::row::{RowConverter, SortField};
+use arrow::row::{RowConverter, Rows, SortField};
 use olly_types::batch::ranked;
 use olly_types::schema::TableSchema;
 use olly_types::{ColumnId, Result};
 use std::cmp::Ordering;
+use std::collections::HashSet;
 
 /// Blocks of fewer rows are sorted, and go to one data group, so that they are read in the order in which they came.
 pub(super) const SMALL: usize = 65_536;
@@ -35,7 +36,7 @@ pub(super) fn sorted(
 }
 
 /// The key with ranks in place of dictionaries: its rows compare as before, and a long value that they share is not copied for each.
-pub(super) fn to_compare(key: &[ArrayRef]) -> Result<Vec<ArrayRef>> {
+fn to_compare(key: &[ArrayRef]) -> Result<Vec<ArrayRef>> {
     let mut out = Vec::with_capacity(key.len());
     for column in key {
         out.extend(ranked(std::slice::from_ref(column))?);
@@ -43,25 +44,51 @@ pub(super) fn to_compare(key: &[ArrayRef]) -> Result<Vec<ArrayRef>> {
     Ok(out)
 }
 
-/// How two rows compare, by their numbers.
-type RowOrder = Box<dyn Fn(usize, usize) -> Ordering>;
+/// The rows of a key, ready to be compared by their numbers.
+pub(super) enum KeyRows {
+    /// In the row format, in which a whole map of attributes is compared at once.
+    Encoded(Rows),
+    /// Where they stand, item by item: of arrays of narrow items the row format takes some 20 bytes for each.
+    InPlace(LexicographicalComparator, usize),
+}
 
-/// The order by a key, whose columns are `descending` or not. Arrays of narrow items are compared where they stand, item by item: the
-/// row format, in which a whole map of attributes is compared at once, takes some 20 bytes for each.
-pub(super) fn row_order(key: &[ArrayRef], descending: impl Iterator<Item = bool>) -> Result<RowOrder> {
-    let key = to_compare(key)?;
-    let columns = key.iter().zip(descending.map(|descending| SortOptions { descending, nulls_first: descending }));
-    if metered::grows_in_rows(&key) {
-        let columns: Vec<SortColumn> = columns
-            .map(|(array, options)| SortColumn { values: ArrayRef::clone(array), options: Some(options) })
-            .collect();
-        let order = LexicographicalComparator::try_new(&columns).map_err(internal)?;
-        return Ok(Box::new(move |a, b| order.compare(a, b)));
+impl KeyRows {
+    /// Of a key whose columns are `descending` or not.
+    pub(super) fn of(key: &[ArrayRef], descending: impl Iterator<Item = bool>) -> Result<KeyRows> {
+        let key = to_compare(key)?;
+        let columns = key.iter().zip(descending.map(|descending| SortOptions { descending, nulls_first: descending }));
+        if let Some(first) = key.first().filter(|_| metered::grows_in_rows(&key)) {
+            let columns: Vec<SortColumn> = columns
+                .map(|(array, options)| SortColumn { values: ArrayRef::clone(array), options: Some(options) })
+                .collect();
+            return Ok(KeyRows::InPlace(LexicographicalComparator::try_new(&columns).map_err(internal)?, first.len()));
+        }
+        let fields =
+            columns.map(|(array, options)| SortField::new_with_options(array.data_type().clone(), options)).collect();
+        RowConverter::new(fields).and_then(|c| metered::rows(&c, &key)).map(KeyRows::Encoded).map_err(internal)
     }
-    let fields =
-        columns.map(|(array, options)| SortField::new_with_options(array.data_type().clone(), options)).collect();
-    let values = RowConverter::new(fields).and_then(|c| metered::rows(&c, &key)).map_err(internal)?;
-    Ok(Box::new(move |a, b| values.row(a).cmp(&values.row(b))))
+
+    fn compare(&self, a: usize, b: usize) -> Ordering {
+        match self {
+            KeyRows::Encoded(rows) => rows.row(a).cmp(&rows.row(b)),
+            KeyRows::InPlace(order, _) => order.compare(a, b),
+        }
+    }
+
+    /// Whether any two are equal.
+    pub(super) fn has_equal(&self) -> bool {
+        match self {
+            KeyRows::Encoded(rows) => {
+                let mut seen = HashSet::with_capacity(rows.num_rows());
+                rows.iter().any(|row| !seen.insert(row.data()))
+            }
+            KeyRows::InPlace(order, rows) => {
+                let mut rows: Vec<usize> = (0..*rows).collect();
+                rows.sort_unstable_by(|a, b| order.compare(*a, *b));
+                rows.array_windows().any(|[a, b]| order.compare(*a, *b).is_eq())
+            }
+        }
+    }
 }
 
 /// The numbers of the rows in that order; None where they stand in it, or it is not known. `column` gives those of the keys and
@@ -87,9 +114,9 @@ pub(crate) fn order(
     if key.is_empty() {
         order.sort_by_key(|row| (place(row), arrival(row)));
     } else {
-        let compare = row_order(&key, schema.sort_key.iter().map(|id| schema.descending.contains(id)))?;
+        let key = KeyRows::of(&key, schema.sort_key.iter().map(|id| schema.descending.contains(id)))?;
         order.sort_by(|a, b| {
-            let by_key = || compare(*a as usize, *b as usize);
+            let by_key = || key.compare(*a as usize, *b as usize);
             place(a).cmp(&place(b)).then_with(by_key).then_with(|| arrival(a).cmp(&arrival(b)))
         });
     }
@@ -141,9 +168,10 @@ mod tests {
             let options = SortOptions { descending, nulls_first: descending };
             let field = SortField::new_with_options(key[0].data_type().clone(), options);
             let rows = metered::rows(&RowConverter::new(vec![field]).unwrap(), &key).unwrap();
-            let compare = row_order(&key, [descending].into_iter()).unwrap();
+            let key = KeyRows::of(&key, [descending].into_iter()).unwrap();
+            assert!(key.has_equal());
             for (a, b) in (0..36).map(|n| (n / 6, n % 6)) {
-                assert_eq!(compare(a, b), rows.row(a).cmp(&rows.row(b)), "{a} and {b}, descending: {descending}");
+                assert_eq!(key.compare(a, b), rows.row(a).cmp(&rows.row(b)), "{a} and {b}, descending: {descending}");
             }
         }
     }
@@ -164,6 +192,6 @@ mod tests {
         let key: [ArrayRef; 1] = [Arc::new(ListArray::new(Arc::new(field), offsets, Arc::new(items), None))];
         let context = crate::func::EvalContext { memory: Budget::root(1 << 20), ..empty_context() };
         let _metered = meter::enter(&context);
-        assert!(row_order(&key, [false].into_iter()).unwrap()(0, 1).is_lt());
+        assert!(KeyRows::of(&key, [false].into_iter()).unwrap().compare(0, 1).is_lt());
     }
 }
