@@ -9,21 +9,34 @@ use tokio::sync::watch;
 /// Held from before an entry is checked until Raft has it.
 pub(crate) struct Pass(#[expect(dead_code, reason = "it counts by being there")] watch::Receiver<()>);
 
-/// The passes that were given out since the last change of a definition.
 #[derive(Default)]
-pub(crate) struct Passed(Mutex<watch::Sender<()>>);
+struct Out {
+    /// Of the passes that were given since the last change of a definition.
+    latest: watch::Sender<()>,
+    /// Of those before, until they are seen to be back: who waited for them may have given up.
+    earlier: Vec<watch::Sender<()>>,
+}
+
+/// The passes of a group that are out.
+#[derive(Default)]
+pub(crate) struct Passed(Mutex<Out>);
 
 impl Passed {
     pub(crate) fn pass(&self) -> Pass {
-        Pass(self.0.lock().subscribe())
+        Pass(self.0.lock().latest.subscribe())
     }
 
     /// Waits until all passes that are out now have been given back. Later ones are not held up.
     pub(crate) async fn drained(&self) {
-        // Whoever comes to wait meanwhile waits for this one, and so for the same passes.
-        let (next, _own) = watch::channel(());
-        let earlier = std::mem::replace(&mut *self.0.lock(), next);
-        earlier.closed().await;
+        let earlier = {
+            let Out { latest, earlier } = &mut *self.0.lock();
+            earlier.push(std::mem::take(latest));
+            earlier.retain(|passes| !passes.is_closed());
+            earlier.clone()
+        };
+        for passes in earlier {
+            passes.closed().await;
+        }
     }
 }
 
@@ -37,10 +50,11 @@ mod tests {
     fn those_who_wait_are_behind_earlier_passes_alone() {
         let passed = Passed::default();
         let early = passed.pass();
-        let (mut first, mut second) = (Box::pin(passed.drained()), Box::pin(passed.drained()));
-        assert!((&mut first).now_or_never().is_none() && (&mut second).now_or_never().is_none());
+        assert!(passed.drained().now_or_never().is_none());
+        let mut second = std::pin::pin!(passed.drained());
+        assert!((&mut second).now_or_never().is_none(), "though the first has given up");
         let _late = passed.pass();
         drop(early);
-        assert!(first.now_or_never().is_some() && second.now_or_never().is_some());
+        assert!(second.now_or_never().is_some());
     }
 }

@@ -127,6 +127,10 @@ impl Shard {
 
     fn write(&self, inner: &mut Inner, index: u64, ordinal: u32, entry: &Entry, request: &Request) -> Result<Written> {
         let time = entry.proposed_at.0;
+        // A replay decodes a duplicate too.
+        for section in &request.sections {
+            inner.tables.entry(section.table).and_modify(|table| table.named = index);
+        }
         if let Some(id) = request.id {
             let table = request.sections.first().map_or(TableId(0), |s| s.table);
             if !inner.dedup.accept(IdEntry { table, index, ordinal, time, id }) {
@@ -138,7 +142,6 @@ impl Shard {
                 let e = format!("entry {index} writes to table {}, which was never registered", section.table);
                 return Err(Error::Rejected(olly_types::Error::fatal(olly_types::Code::UnknownTable, e)));
             };
-            table.named = index;
             if index < table.flushed || table.dropped.is_some() || section.batch.rows == 0 {
                 continue;
             }

@@ -219,6 +219,11 @@ pub(crate) enum Failure {
 }
 
 impl Job {
+    /// Whether the log must keep its command until it is done.
+    pub fn needs_log(&self) -> bool {
+        !matches!(self.kind, JobKind::Merge { .. } | JobKind::Persist)
+    }
+
     /// Whether it changes which rows the table has, or which are set aside.
     pub fn changes_rows(&self) -> bool {
         matches!(self.kind, JobKind::Rewrite { .. } | JobKind::SetAside { .. } | JobKind::Move { .. })
@@ -403,8 +408,7 @@ impl Inner {
         for t in self.tables.values() {
             through = through.min(t.first_index(except).unwrap_or(u64::MAX));
         }
-        let needs_log = |j: &&Job| !matches!(j.kind, JobKind::Merge { .. } | JobKind::Persist);
-        for j in self.jobs.iter().filter(|j| Some(j.id) != except).filter(needs_log) {
+        for j in self.jobs.iter().filter(|j| Some(j.id) != except && j.needs_log()) {
             through = through.min(j.index);
         }
         through

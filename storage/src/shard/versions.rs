@@ -166,11 +166,13 @@ impl Inner {
         self.pending.extend(needless.map(|(id, _)| Pending::from(Op::Forget(id))));
     }
 
-    /// The entry that the manifest should come to cover, because too many bytes of definitions wait for that.
+    /// The entry that flushes should bring the manifest to cover, because too many bytes of definitions wait for that. None while a
+    /// job holds the log back before it.
     pub(super) fn definitions_wait_for(&self) -> Option<u64> {
         let bytes: u64 = self.needless.iter().map(|n| n.bytes).sum();
         let versions = self.needless.back().filter(|_| bytes > TAKEN_BYTES).map(|n| n.index);
-        versions.max(self.last_of_large_dropped())
+        let wanted = versions.max(self.last_of_large_dropped());
+        wanted.filter(|index| !self.jobs.iter().any(|job| job.needs_log() && job.index <= *index))
     }
 }
 

@@ -5,7 +5,7 @@ use arrow::array::AsArray;
 use arrow::datatypes::UInt64Type;
 use olly_env::Env;
 use olly_storage::shard::{LogHeld, Shard, ShardOptions, StoppedMerges};
-use olly_types::command::{Command, Schemas as _};
+use olly_types::command::{Command, Schemas as _, Section};
 use olly_types::port::{Access, Merges, ScanColumn, ScanRequest};
 use olly_types::{ColumnId, GroupId, TableSchema, TenantId, UnixNanos, Value};
 use std::sync::Arc;
@@ -469,4 +469,26 @@ fn versions_stay_during_the_replay_of_a_log_whose_build_took_older_writes() {
     }
     lead(&shard, Command::Flush { table: logs(1).id });
     assert!(!has_first());
+}
+
+#[test]
+fn a_dropped_table_stays_for_a_duplicate_that_names_it() {
+    let (shard, source, target) = (open(&Env::sim(21)), logs(1), large(2, 3));
+    lead(&shard, Command::RegisterSchema(source.clone()));
+    (1..=3).for_each(|n| lead(&shard, Command::RegisterSchema(large(2, n))));
+    let mut request = write(&source, Some(1), &rows(0..1));
+    if let Command::Write { requests } = &mut request {
+        let own = requests[0].sections[0].clone();
+        requests[0].sections.push(Section { table: target.id, schema_version: target.version, ..own });
+    }
+    lead(&shard, request.clone());
+    lead(&shard, Command::DropTable(target.id));
+    // These rows hold the log back before the duplicate, and no flush comes.
+    let next = shard.applied().unwrap().index.0 + 1;
+    for (index, command) in (next..).zip([write(&source, None, &rows(1..2)), request, Command::RegisterSchema(logs(3))])
+    {
+        shard.apply(at(index), &entry(0, index, command)).unwrap();
+        run_all(&shard);
+    }
+    assert!(shard.schema(target.id, target.version).is_some());
 }
