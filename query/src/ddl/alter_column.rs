@@ -267,9 +267,18 @@ impl<'a> Columns<'a> {
         let was_stored = |c: &&ColumnDef| self.table.column_named(&c.name).is_some_and(ColumnDef::is_stored);
         t.declared().filter(|c| !c.is_stored()).filter(was_stored).try_for_each(|c| may_be_unstored(t, c))?;
         for (column, before) in self.dropped.iter().filter(|(_, before)| !before.is_empty()) {
-            if let Some(reader) = readers(t, column).iter().find(|reader| before.contains(reader)) {
-                let what = reader.shown(t);
-                let text = format!("Cannot apply ALTER because it breaks {what}: Missing columns: '{}'", column.name);
+            // A constraint goes on with another column of the name: it is of new rows alone.
+            let has_heir = t.column_named(&column.name).is_some();
+            let is_broken =
+                |reader: &&Reader| before.contains(reader) && !(has_heir && matches!(reader, Reader::Constraint(_)));
+            if let Some(reader) = readers(t, column).iter().find(is_broken) {
+                let (what, name) = (reader.shown(t), &column.name);
+                let why = if has_heir && matches!(reader, Reader::Ttl | Reader::ColumnTtl(_)) {
+                    format!("stored values would expire by another column `{name}`. Remove that TTL first")
+                } else {
+                    format!("Missing columns: '{name}'")
+                };
+                let text = format!("Cannot apply ALTER because it breaks {what}: {why}");
                 return Err(Error::new(Code::UnknownIdentifier, text));
             }
         }
