@@ -287,6 +287,13 @@ def test_cleanup_keeps_a_row_that_is_neither_deleted_nor_there(db):
     assert db.query("SELECT k FROM t ORDER BY k").split() == ["1", "2"]
 
 
+@pytest.mark.parametrize("clause", ["DEFAULT length([{}])", "TTL toDateTime(arraySum([{}]))"])
+def test_a_name_that_makes_an_expression_too_long_is_told_so(ask, clause):
+    assert ask(f"CREATE TABLE t (a UInt8, b UInt64 {clause.format(', '.join('a' * 1100))}) ENGINE = MergeTree ORDER BY ()")[1] is None
+    _, error = ask(f"ALTER TABLE t RENAME COLUMN a TO {'z' * 1000}")
+    assert statements.code_of(error) == 290 and "The definition has" in error, error[:200]
+
+
 def test_a_column_called_interval_is_one_in_stored_texts_too(db):
     db.query("CREATE TABLE t (`interval` Int32, d Int32, x Int32 DEFAULT `interval` * d) ENGINE = Memory")
     db.query("CREATE VIEW v AS SELECT x, `interval` * d FROM t")

@@ -448,7 +448,7 @@ impl<'a> Columns<'a> {
             if reads(text, from) {
                 let mut e = expression_of(text)?;
                 rename_column(&mut e, from, to, &others);
-                *text = format_expr(&e);
+                *text = super::text::kept(format_expr(&e))?;
             }
             Ok(())
         };
@@ -460,7 +460,7 @@ impl<'a> Columns<'a> {
             if let ast::ExprKind::Function(kind) = &mut kind.kind {
                 super::index::processors(kind).for_each(|e| rename_column(e, from, to, &others));
             }
-            index.kind = format_expr(&kind);
+            index.kind = super::text::kept(format_expr(&kind))?;
         }
         t.constraints.iter_mut().map(|c| &mut c.expression).try_for_each(renamed)?;
         t.earlier_ttls.iter_mut().try_for_each(|earlier| super::ttl::rename(&mut earlier.text, from, to, &others))?;

@@ -501,7 +501,7 @@ pub(super) fn rename(text: &mut String, from: &str, to: &str, others: &[Arc<str>
         }
     }
     if !all.is_empty() {
-        *text = text_of(&all);
+        *text = super::text::kept(text_of(&all))?;
     }
     Ok(())
 }
