@@ -432,14 +432,6 @@ impl<'a> Columns<'a> {
         let column = at(t, i)?.clone();
         in_no_key(t, &column, "RENAME")?;
         super::fold::keeps(t, "RENAME", from)?;
-        // Another column might get the name in the same statement.
-        let has_key = |query: &str| {
-            super::projection::projection_keys(query).1.iter().any(|key| reads_column(&t.columns, key, &column))
-        };
-        if let Some(p) = t.projections.iter().find(|p| has_key(&p.query)) {
-            let text = format!("Trying to ALTER RENAME {from} column which is a part of projection {}", p.name);
-            return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
-        }
         let others = namesakes(&t.columns, &column);
         self.renamed.push(to.to_string());
         self.added.iter_mut().filter(|name| name.as_str() == from).for_each(|name| *name = to.to_string());

@@ -7,12 +7,13 @@ use crate::agg::combinator::state::{held, is_made_of};
 use crate::bind::Binder;
 use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
-use crate::plan::{AggCall, Plan};
+use crate::plan::{AggCall, Bound, Plan};
 use crate::sql::display::{format_expr, format_projection, format_query, write_string};
 use crate::sql::rewrite::expand_aliases;
 use crate::sql::{ast, column_name};
+use olly_types::error::tried;
 use olly_types::partition::Partitions;
-use olly_types::schema::{ProjectionDef, TableSchema};
+use olly_types::schema::{ColumnDef, DefaultKind, ProjectionDef, TableSchema};
 use olly_types::ty::StateOf;
 use olly_types::{Code, Error, Result, Type};
 use std::rc::Rc;
@@ -56,7 +57,7 @@ pub(super) fn add(env: &Arc<QueryEnv>, t: &mut TableSchema, p: &ast::ProjectionD
         return Err(illegal(format!("Cannot add projection {name}: projection with this name already exists.")));
     }
     let made = recorded(env, p)?;
-    let plan = bind(env, t, &made)?;
+    let plan = bind(env, t, &made)?.plan;
     let (has_to_aggregate, _) = projection_keys(&made.query);
     if has_to_aggregate && aggregation(&plan).is_none() && !env.is_copying_definition {
         return Err(Error::new(Code::BadArguments, format!("Projection {name} needs ORDER BY, or an aggregation")));
@@ -179,13 +180,13 @@ pub(super) fn check(
     commands: &[&ast::AlterCommand],
 ) -> Result<()> {
     let fits = |p: &ProjectionDef| {
-        let plan = bind(env, t, p)?;
+        let plan = bind(env, t, p)?.plan;
         let is_dropped = commands
             .iter()
             .any(|c| matches!(c, ast::AlterCommand::DropProjection { name, .. } if name.value == p.name));
         match before.projections.iter().find(|old| old.name == p.name && !is_dropped) {
             Some(old) if before.columns != t.columns => {
-                bind(env, before, old).map_or(Ok(()), |old| keeps_groups(&old, &plan))
+                bind(env, before, old).map_or(Ok(()), |old| keeps_groups(&old.plan, &plan))
             }
             _ => Ok(()),
         }
@@ -196,7 +197,30 @@ pub(super) fn check(
             Error { message: text, ..e }
         })?;
     }
+    // ClickHouse asks those that the table had: also one that is dropped now, or finds another column under the name.
+    for command in commands {
+        let ast::AlterCommand::RenameColumn { from, .. } = command else { continue };
+        let Some(column) = before.column_named(&from.value) else { continue };
+        for p in &before.projections {
+            if reads(env, before, p, column)? {
+                let text =
+                    format!("Trying to ALTER RENAME {} column which is a part of projection {}", column.name, p.name);
+                return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
+            }
+        }
+    }
     Ok(())
+}
+
+/// Whether a projection names a column, or has it by `*`: without it, it would have no meaning or give other columns.
+fn reads(env: &Arc<QueryEnv>, t: &TableSchema, p: &ProjectionDef, column: &ColumnDef) -> Result<bool> {
+    let Some(with) = tried(bind(env, t, p))? else { return Ok(false) };
+    let mut rest = t.clone();
+    rest.columns.retain(|c| c.id != column.id);
+    let Some(without) = tried(bind(env, &rest, p))? else { return Ok(true) };
+    // To `bind` all columns are ordinary ones.
+    let is_ordinary = matches!(column.default_kind, DefaultKind::None | DefaultKind::Default);
+    Ok(is_ordinary && with.columns.iter().map(|c| &c.name).ne(without.columns.iter().map(|c| &c.name)))
 }
 
 /// ClickHouse has stored the keys and states of a projection's groups, and converts neither.
@@ -225,7 +249,7 @@ fn keeps_groups(old: &Plan, new: &Plan) -> Result<()> {
     Ok(())
 }
 
-fn bind(env: &Arc<QueryEnv>, t: &TableSchema, p: &ProjectionDef) -> Result<Plan> {
+fn bind(env: &Arc<QueryEnv>, t: &TableSchema, p: &ProjectionDef) -> Result<Bound> {
     let mut columns = Vec::new();
     for c in t.declared() {
         columns.push(format!("{} {}", crate::sql::display::quoted_ident(&c.name), c.ty));
@@ -244,5 +268,5 @@ fn bind(env: &Arc<QueryEnv>, t: &TableSchema, p: &ProjectionDef) -> Result<Plan>
     };
     select.from = rows.from;
     select.settings = rows.settings;
-    with_binder(env, |b| b.query(&ast::Query::Select(select), &Rc::default())).map(|bound| bound.plan)
+    with_binder(env, |b| b.query(&ast::Query::Select(select), &Rc::default()))
 }
