@@ -7,7 +7,7 @@ use crate::bind::{query_of, view_query};
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, TableRows};
 use crate::insert::nested_of;
-use crate::plan::Bound;
+use crate::plan::{Bound, Plan};
 use crate::sql::ast::{Expr, ExprKind, FunctionCall, Literal, TableExprKind};
 use crate::sql::expression_of;
 use crate::sql::rewrite::{columns_read, each_expression, each_table, first_table, is_membership, is_within};
@@ -73,7 +73,15 @@ fn over(env: &QueryEnv, view: &TableSchema, table: &TableSchema, columns: Vec<(C
 fn depends_on(env: &QueryEnv, view: &TableSchema, table: &TableSchema, column: &ColumnDef) -> Result<bool> {
     let values = array_of(&[Value::default_of(&column.ty)], &column.ty)?.slice(0, 0);
     let mut bound = over(env, view, table, vec![(column.id, Arc::clone(&values))])?;
+    // ARRAY JOIN of a whole Nested takes its arrays along unasked.
+    if nested_of(column).is_some() && joins_arrays(&bound.plan) {
+        return Ok(false);
+    }
     Ok(bound.plan.depends_on(&values, bound.columns.iter().map(|c| c.id).collect()))
+}
+
+fn joins_arrays(plan: &Plan) -> bool {
+    matches!(plan, Plan::ArrayJoin { .. }) || plan.inputs().any(joins_arrays)
 }
 
 /// The columns that a materialized view's query gives over inserted rows of such a table. An error where it has no meaning.
@@ -113,12 +121,15 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
     // For a view that names it, it stays as one that cannot be read: its name would come to mean the column of a joined table. Not the
     // array of a Nested, which ARRAY JOIN of the whole takes along unasked.
     let mut barred = next.clone();
-    let dropped = table.column_named(column).filter(|c| nested_of(c).is_none());
-    barred.columns.extend(dropped.map(|c| ColumnDef {
+    let dropped = table.column_named(column);
+    barred.columns.extend(dropped.filter(|c| nested_of(c).is_none()).map(|c| ColumnDef {
         default_kind: DefaultKind::Alias,
         default: Some("`a dropped column`".to_string()),
         ..ColumnDef::plain(c.id.0, &c.name, c.ty.clone())
     }));
+    // Other commands of the ALTER may break a view, as in ClickHouse.
+    let mut only_dropped = table.clone();
+    only_dropped.columns.retain(|c| dropped.is_none_or(|gone| gone.id != c.id));
     for v in env.shared.catalog.views_of(&table.database, &table.name) {
         let mut is_named = false;
         each_expression(&mut query_of(&v)?, &mut |e| {
@@ -139,7 +150,7 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
         let misses = match binds(env, &v, if is_named { &barred } else { &next }) {
             Ok(after) => has_it(&before) && !has_it(&after),
             Err(e) if e.is_cut_short() => return Err(e),
-            Err(e) => e.code == Code::UnknownIdentifier,
+            Err(e) => e.code == Code::UnknownIdentifier || tried(binds(env, &v, &only_dropped))?.is_none(),
         };
         if misses || dropped.map_or(Ok(false), |c| depends_on(env, &v, table, c))? {
             let text =
