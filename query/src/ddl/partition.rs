@@ -387,6 +387,19 @@ fn same_structure(from: &TableSchema, into: &TableSchema) -> Result<()> {
     Ok(())
 }
 
+/// In ClickHouse a table whose granules go by rows alone takes no parts of one where bytes count too.
+fn takes_granules(from: &TableSchema, into: &TableSchema) -> Result<()> {
+    let is_fixed = |t: &TableSchema| t.whole_setting("index_granularity_bytes") == Some(0);
+    if is_fixed(into) && !is_fixed(from) {
+        let (from, into) = (from.table_ref(), into.table_ref());
+        let text = format!(
+            "Parts of {from} have inconsistent granularity with table {into}, which has index_granularity_bytes = 0."
+        );
+        return Err(Error::new(Code::BadArguments, text));
+    }
+    Ok(())
+}
+
 /// The list of its parts; `PRIMARY KEY ()` has a clause and none.
 pub(super) fn primary_key(t: &TableSchema) -> &str {
     if t.primary_key_text.is_empty() && t.primary_key_clause.is_empty() {
@@ -481,6 +494,9 @@ fn copied(
     let arrival = stored.iter().position(|id| Some(*id) == into.arrival());
     run::feed(env, bound, &mut |batch| {
         let meant = left.meant(&batch)?;
+        if meant.num_rows() > 0 {
+            takes_granules(from, into)?;
+        }
         let mut columns = meant.columns().get(1..).unwrap_or_default().to_vec();
         // They are later than the rows that are there, however old they were in their own table.
         if let Some(column) = arrival.and_then(|at| columns.get_mut(at)) {
