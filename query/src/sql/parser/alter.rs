@@ -235,14 +235,22 @@ impl Parser<'_> {
             return Ok(AlterCommand::Statistics(s));
         }
         s.conditional = self.kw(if verb == "ADD" { "IF NOT EXISTS" } else { "IF EXISTS" });
-        s.columns = self.comma_list(|p| p.dotted_ident())?;
+        s.columns = self.greedy_list(|p| p.dotted_ident())?;
         if of_parts {
             s.partition = self.in_partition()?;
         } else if verb != "DROP" {
             self.expect_kw("TYPE")?;
-            s.kinds = self.comma_list(|p| p.ident())?;
+            s.kinds = self.greedy_list(|p| p.ident())?;
         }
         Ok(AlterCommand::Statistics(s))
+    }
+
+    /// A list that takes each comma, as ClickHouse's does: no other command can follow it without parentheses.
+    fn greedy_list<T>(&mut self, item: impl FnMut(&mut Self) -> Parsed<T>) -> Parsed<Vec<T>> {
+        let outer = std::mem::replace(&mut self.in_alter_command, false);
+        let list = self.comma_list(item);
+        self.in_alter_command = outer;
+        list
     }
 
     pub(super) fn at_sql_security(&mut self) -> bool {
