@@ -112,6 +112,7 @@ def main():
                     raise SystemExit(f"{name}: {error}") from None
                 (a, clock), (b, peers_clock) = (map(min, zip(*times)) for times in (mine, peers))
                 found.append((a / b, clock / peers_clock, name, a, b, ours))
+                print(f"{len(found)}: {name}, clock x {clock / peers_clock:.2f}", file=sys.stderr, flush=True)
             for ratio, clock, name, a, b, _ in sorted(found):
                 print(f"{name:52} {1e3 * a:9.1f} ms   chDB {1e3 * b:9.1f} ms   x {ratio:.2f}   clock x {clock:.2f}")
             print(f"{sum(r <= 2 for r, *_ in found)} of {len(found)} take at most twice chDB's processor time, {sum(c <= 2 for _, c, *_ in found)} twice its time by the clock"
