@@ -1,0 +1,26 @@
+-- Rollups of minutes and hours by two views in a row, whose tables get other columns, types and queries while they have rows.
+CREATE TABLE sp (pid UInt32, t DateTime64(6), dur Int64, sys LowCardinality(String), st Enum8('unset'=0, 'error'=1, 'ok'=2), ak Array(LowCardinality(String)), svc String, PROJECTION p (SELECT pid, sys, count() GROUP BY pid, sys)) ENGINE = MergeTree PARTITION BY toDate(t) ORDER BY (pid, sys);
+CREATE TABLE mi (pid UInt32, sys LowCardinality(String), t DateTime, td AggregateFunction(quantilesTDigestWeighted(0.5, 0.9), Float32, UInt32), count UInt64, errs UInt64, gauge SimpleAggregateFunction(anyLast, Float64), mn SimpleAggregateFunction(min, Int64)) ENGINE = SummingMergeTree PARTITION BY toDate(t) ORDER BY (pid, t, sys);
+CREATE TABLE ho AS mi;
+CREATE MATERIALIZED VIEW m1 TO mi AS SELECT pid, sys, toStartOfMinute(t) t, quantilesTDigestWeightedState(0.5, 0.9)(toFloat32(dur), toUInt32(1)) td, count() count, countIf(st='error') errs, min(dur) mn FROM sp GROUP BY pid, sys, t SETTINGS prefer_column_name_to_alias=0;
+CREATE MATERIALIZED VIEW m2 TO ho AS SELECT pid, sys, toStartOfHour(t) t, quantilesTDigestWeightedMergeState(0.5, 0.9)(td) td, sum(count) count, sum(errs) errs, min(mn) mn FROM mi GROUP BY pid, sys, t;
+INSERT INTO sp SELECT 1, toDateTime('2026-03-01 10:00:00')+number*40, number, 'h', number%3, ['a'], 's' FROM numbers(5);
+ALTER TABLE sp MODIFY COLUMN st Enum8('unset'=0, 'error'=1, 'ok'=2, 'x'=3), MODIFY COLUMN dur UInt64;
+ALTER TABLE ho ADD COLUMN mx SimpleAggregateFunction(max, Int64), ADD COLUMN u AggregateFunction(uniq, UInt32), ADD COLUMN `sMap.k` Array(UInt8), ADD COLUMN `sMap.v` Array(UInt64);
+ALTER TABLE m2 MODIFY QUERY SELECT pid, sys, toStartOfHour(t) t, quantilesTDigestWeightedMergeState(0.5, 0.9)(td) td, sum(count) count, sum(errs) errs, min(mn) mn, -5 mx, uniqState(pid) u, [1] `sMap.k`, [count] `sMap.v` FROM mi GROUP BY pid, sys, t;
+INSERT INTO sp SELECT 1, toDateTime('2026-03-01 10:00:00')+number*40, number+7, 'h', number%4, ['a'], 's' FROM numbers(5);
+SELECT * EXCEPT (td, u), finalizeAggregation(td), finalizeAggregation(u) FROM ho FINAL;
+SELECT * EXCEPT (td, u), finalizeAggregation(td), finalizeAggregation(u) FROM m2 FINAL;
+ALTER TABLE ho MODIFY COLUMN errs SimpleAggregateFunction(max, UInt64);
+ALTER TABLE ho MODIFY COLUMN mn Int64;
+ALTER TABLE ho RENAME COLUMN gauge TO g2;
+SELECT * EXCEPT (td, u), finalizeAggregation(td), finalizeAggregation(u) FROM ho FINAL;
+ALTER TABLE ho MODIFY COLUMN count Nullable(UInt64);
+ALTER TABLE ho RENAME COLUMN errs TO errors;
+INSERT INTO sp SELECT 1, toDateTime('2026-03-01 10:00:00')+number*40, number+7, 'h', number%4, ['a'], 's' FROM numbers(5);
+OPTIMIZE TABLE ho FINAL;
+SELECT * EXCEPT (td, u), finalizeAggregation(td) FROM ho FINAL;
+ALTER TABLE sp MODIFY COLUMN svc LowCardinality(String) MATERIALIZED concat(sys, 'x');
+ALTER TABLE sp MATERIALIZE COLUMN svc IN PARTITION '2026-03-01';
+ALTER TABLE sp ADD PROJECTION p2 (SELECT svc, sum(dur) GROUP BY svc), MATERIALIZE PROJECTION p2;
+SELECT svc, sum(dur) FROM sp GROUP BY svc;
