@@ -113,6 +113,8 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn takes(&self, table: TableId) -> bool;
     /// Whether the store is about to forget this version of the table, or has: no write of it may set out.
     fn is_outdated(&self, table: TableId, version: SchemaVersion) -> bool;
+    /// Whether many bytes of old definitions are about to be forgotten, for which new ones should wait.
+    fn lags_with_definitions(&self) -> bool;
     /// Where the log ended at the start; told before any entry is applied.
     fn replays_to(&self, last: LogIndex);
     /// Commands that should be proposed now.

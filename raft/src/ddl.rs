@@ -16,6 +16,9 @@ use crate::engine::Engine;
 use crate::rewrite::{LOOK, LOOKS_OF_DDL, LOOKS_WITHOUT_ROOM, waits_for_room};
 use crate::types::{Outcome, Proposal};
 
+/// How many times DDL looks whether old definitions are gone: for five seconds.
+const LOOKS_AT_DEFINITIONS: u32 = 1_000;
+
 /// Tells what has become of a partition that could not be waited for.
 fn not_whole(why: Error) -> Error {
     // Parts stay too, while the manifest has no room for the edit that takes them away.
@@ -57,6 +60,16 @@ impl Engine {
         if tables.is_empty() || stores.all(|data| data.store.reserve_holds(&tables)) { Ok(()) } else { Err(full) }
     }
 
+    /// Holds DDL back for a while where it makes definitions faster than the groups forget them. It refuses none: a DROP may be what
+    /// lets the flushes go on.
+    async fn let_definitions_go(&self) {
+        let lags = || self.data.iter().filter_map(|g| g.data.as_ref()).any(|data| data.store.lags_with_definitions());
+        let mut look = 0;
+        while lags() && self.pause(look, 0, LOOKS_AT_DEFINITIONS).await.is_ok() {
+            look += 1;
+        }
+    }
+
     /// Proposes to the catalog group alone.
     pub(crate) async fn propose_catalog(&self, mut command: CatalogCommand) -> Result<CatalogEffect> {
         let proposed_at = self.catalog.now();
@@ -83,6 +96,7 @@ impl Engine {
     /// One DDL command, through the catalog and all data groups.
     pub(crate) async fn run_ddl(&self, command: CatalogCommand) -> Result<CatalogEffect> {
         let _one_at_a_time = self.ddl.lock().await;
+        self.let_definitions_go().await;
         self.check_definitions(&command)?;
         // Before the catalog, so that no crash leaves a window with what it must not know.
         for table in windows_opened(&self.published.state(), &command) {

@@ -138,6 +138,10 @@ impl Store for ShardStore {
         self.shard.takes(table)
     }
 
+    fn lags_with_definitions(&self) -> bool {
+        self.shard.lags_with_definitions()
+    }
+
     fn replays_to(&self, last: LogIndex) {
         self.shard.replays_to(last);
     }

@@ -163,6 +163,10 @@ impl Store for Model {
         self.state.lock().tables.get(&table).is_some_and(|t| !t.dropped)
     }
 
+    fn lags_with_definitions(&self) -> bool {
+        false
+    }
+
     fn replays_to(&self, _last: olly_types::LogIndex) {}
 
     fn is_outdated(&self, _table: TableId, _version: SchemaVersion) -> bool {

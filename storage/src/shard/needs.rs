@@ -147,7 +147,7 @@ fn flushes(inner: &Inner, options: &ShardOptions, now: i64, held: LogHeld) -> Ve
         let large = t.active.weight >= options.memtable_bytes;
         let old = t.active.oldest().is_some_and(|o| now.abs_diff(o) >= age);
         let holds = kept(t) >= options.held_bytes && held.last > 0;
-        let holds_definitions = t.active.first_index().zip(definitions).is_some_and(|(first, last)| first < last);
+        let holds_definitions = t.active.first_index().zip(definitions).is_some_and(|(first, last)| first <= last);
         // What waits already must go first, or memory would be no bound at all.
         if (large || old || holds || holds_definitions) && t.frozen_weight() < 2 * options.memtable_bytes {
             wanted.push(**id);

@@ -6,7 +6,7 @@
 //! proposes a change of a definition only behind the writes that it has let pass.
 
 use super::Shard;
-use super::inner::{Inner, Pending, Table};
+use super::inner::{Inner, Job, JobKind, Pending, Table};
 use crate::manifest::{Op, State};
 use olly_types::{LogIndex, SchemaVersion, TableId, TableSchema};
 use std::collections::BTreeMap;
@@ -100,6 +100,16 @@ impl Shard {
         self.lock().tables.get(&table).is_some_and(|t| version.0 < t.versions.taken)
     }
 
+    /// Whether too many bytes of definitions wait to be forgotten, and work that is queued or due will see to it. Who adds more should
+    /// wait: writing definitions goes ahead of the flushes that they wait for.
+    pub fn lags_with_definitions(&self) -> bool {
+        let inner = self.lock();
+        inner.definitions_wait_for().is_some_and(|last| {
+            inner.jobs.iter().any(|job| matches!(job.kind, JobKind::Persist))
+                || inner.tables.values().any(|t| t.first_index(None).is_some_and(|first| first <= last))
+        })
+    }
+
     /// Tells, before any entry is applied, where the log ended at the start. No version goes until the manifest covers that: the
     /// build that wrote the log may have taken older writes than this one does.
     pub fn replays_to(&self, last: LogIndex) {
@@ -167,12 +177,13 @@ impl Inner {
     }
 
     /// The entry that flushes should bring the manifest to cover, because too many bytes of definitions wait for that. None while a
-    /// job holds the log back before it.
+    /// job other than a flush holds the log back before it.
     pub(super) fn definitions_wait_for(&self) -> Option<u64> {
         let bytes: u64 = self.needless.iter().map(|n| n.bytes).sum();
         let versions = self.needless.back().filter(|_| bytes > TAKEN_BYTES).map(|n| n.index);
         let wanted = versions.max(self.last_of_large_dropped());
-        wanted.filter(|index| !self.jobs.iter().any(|job| job.needs_log() && job.index <= *index))
+        let holds = |job: &&Job| job.needs_log() && !matches!(job.kind, JobKind::Flush { .. });
+        wanted.filter(|index| self.jobs.iter().filter(holds).all(|job| job.index > *index))
     }
 }
 

@@ -443,6 +443,22 @@ fn few_large_versions_are_kept_though_rows_hold_the_log_back() {
 }
 
 #[test]
+fn new_definitions_are_to_wait_until_the_old_ones_are_gone() {
+    let shard = open(&Env::sim(22));
+    let mut log = vec![Command::RegisterSchema(large(1, 1)), write(&large(1, 1), None, &rows(0..1))];
+    log.extend((2..=7).map(|n| Command::RegisterSchema(large(1, n))));
+    for (index, command) in (0..).zip(log) {
+        assert!(!shard.lags_with_definitions());
+        shard.apply(at(index), &entry(0, index, command)).unwrap();
+    }
+    assert!(shard.lags_with_definitions());
+    run_all(&shard);
+    assert!(shard.lags_with_definitions(), "the row holds the log back");
+    lead(&shard, Command::Flush { table: logs(1).id });
+    assert!(!shard.lags_with_definitions());
+}
+
+#[test]
 fn large_definitions_of_dropped_tables_go_early() {
     let shard = open(&Env::sim(19));
     lead(&shard, Command::RegisterSchema(logs(1)));
