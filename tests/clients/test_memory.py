@@ -304,3 +304,25 @@ def test_a_start_with_less_memory_than_its_log_needs_warns_and_has_all_rows(own)
     server.start()
     until(lambda: "more rows to recover than fit" in "".join(server.log), what="the warning")
     assert server.client().rows("SELECT DISTINCT total_rows FROM system.tables WHERE name LIKE 't_' AND database = 'default'") == [[2500]]
+
+
+def test_alters_of_a_large_definition_without_a_pause_leave_few_old_ones(own):
+    server = own("--memory", f"{BUDGET_MIB}MiB").start()
+    server.query("CREATE TABLE t (k UInt32) ENGINE = MergeTree ORDER BY k")
+    for n in range(25):
+        server.query(f"ALTER TABLE t ADD COLUMN c{n} UInt8 COMMENT '{'x' * 200_000}'")
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        altered, rows = pool.submit(lambda: [server.query(f"ALTER TABLE t MODIFY COMMENT '{n}'") for n in range(50)]), 0
+        while not altered.done():
+            try:
+                server.query(f"INSERT INTO t (k) VALUES ({rows})")
+                rows += 1
+            except QueryError as error:
+                assert error.code == 236, "but for one that outlasts three of them"
+        altered.result()
+    before = server.peak_mib()
+    server.kill()
+    server.start()
+    print(f"50 ALTERs of 5 MB: {before:.0f} MiB, the start after a kill {server.peak_mib():.0f}")
+    assert max(before, server.peak_mib()) < BUDGET_MIB
+    assert server.query("SELECT count(), uniqExact(k) FROM t") == f"{rows}\t{rows}\n"
