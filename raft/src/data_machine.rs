@@ -115,8 +115,8 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn is_outdated(&self, table: TableId, version: SchemaVersion) -> bool;
     /// Whether many bytes of old definitions are about to be forgotten, for which new ones should wait.
     fn lags_with_definitions(&self) -> bool;
-    /// Where the log ended at the start; told before any entry is applied.
-    fn replays_to(&self, last: LogIndex);
+    /// Tells of a lone voter, before any entry is applied, where its log ended at the start.
+    fn leads_alone(&self, replayed: LogIndex);
     /// Commands that should be proposed now.
     fn needs(&self, held: Held, now: UnixNanos) -> Vec<Command>;
     /// Where there are none: the merge of a part that has columns which its table has lost. These come at a pace, which asking sets.

@@ -393,8 +393,8 @@ impl Opener<'_> {
             return Err(Error::fatal(Code::CorruptedData, message));
         }
         let replayed = LogIndex(log.last().unwrap_or(0));
-        if let Some(data) = &data {
-            data.store.replays_to(replayed);
+        if let Some(data) = data.as_ref().filter(|_| self.setup.transport.is_none()) {
+            data.store.leads_alone(replayed);
         }
         let network = Network { group: id.0, transport: self.setup.transport.clone() };
         let config = group::config(id, self.setup.transport.is_none(), self.setup.heartbeat_ms)?;

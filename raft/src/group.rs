@@ -54,7 +54,10 @@ pub(crate) fn shutting_down() -> Error {
 
 /// Rows are of a version that the group forgets: the client must look the table up again.
 pub(crate) fn altered_meanwhile() -> Error {
-    Error::retry(Code::Aborted, "The table was altered meanwhile")
+    Error::retry(
+        Code::Aborted,
+        "The table was altered, and too many definitions have changed since this statement began. Send it again",
+    )
 }
 
 /// openraft's settings (DESIGN D2, reliability §6.3). A lone voter needs no ticks: nobody else can lead, and it elects
@@ -154,8 +157,8 @@ impl Group {
 
     /// Proposes a command other than a write.
     pub(crate) async fn command(&self, command: Command) -> Result<Outcome> {
-        // At these the store forgets old versions and dropped tables.
-        if matches!(command, Command::RegisterSchema(_) | Command::DropTable(_) | Command::Truncate(_)) {
+        // The store forgets old definitions behind these.
+        if matches!(command, Command::RegisterSchema(_) | Command::DropTable(_)) {
             self.passed.drained().await;
         }
         let _pass = self.passed.pass();

@@ -142,8 +142,8 @@ impl Store for ShardStore {
         self.shard.lags_with_definitions()
     }
 
-    fn replays_to(&self, last: LogIndex) {
-        self.shard.replays_to(last);
+    fn leads_alone(&self, replayed: LogIndex) {
+        self.shard.leads_alone(replayed);
     }
 
     fn is_outdated(&self, table: TableId, version: SchemaVersion) -> bool {

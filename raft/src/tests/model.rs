@@ -167,7 +167,7 @@ impl Store for Model {
         false
     }
 
-    fn replays_to(&self, _last: olly_types::LogIndex) {}
+    fn leads_alone(&self, _replayed: olly_types::LogIndex) {}
 
     fn is_outdated(&self, _table: TableId, _version: SchemaVersion) -> bool {
         false

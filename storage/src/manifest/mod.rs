@@ -349,6 +349,11 @@ impl Manifest {
             Err(e) if !e.is_full() => return Err(e.into()),
             _ => {}
         }
+        self.rewrite_if_due()
+    }
+
+    /// Writes the state as a new file, if the present one has mostly what is past.
+    pub fn rewrite_if_due(&mut self) -> Result<()> {
         if self.end > REWRITE_BYTES.max(4 * self.base) {
             match Manifest::start(&self.disk, &self.dir, self.number + 1, self.state.clone()) {
                 Ok(next) => {

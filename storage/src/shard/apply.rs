@@ -36,13 +36,15 @@ impl Shard {
             Command::RegisterSchema(schema) => {
                 let known = inner.tables.get(&schema.id);
                 if known.is_none_or(|t| t.version(schema.version).is_none()) {
-                    inner.tables.entry(schema.id).or_insert_with(Table::empty).versions.insert(schema);
+                    let table = inner.tables.entry(schema.id).or_insert_with(Table::empty);
+                    let place = table.schemas.partition_point(|s| s.version < schema.version);
+                    table.schemas.insert(place, Arc::clone(schema));
+                    inner.note_changed(index, schema.id);
                     inner.note_versions(schema.id);
                     inner.pending.push(Pending::from(Op::Schema(Arc::clone(schema))));
                     self.persist_later(&mut inner, index, entry);
                     out.queued = true;
                 }
-                inner.note_registered(index, schema.id, schema.version);
             }
             Command::Truncate(table) => {
                 if clear(&mut inner, *table, index) {
@@ -59,6 +61,7 @@ impl Shard {
                     }
                     inner.pending.push(Pending::from(Op::Truncated(*table, index + 1)));
                     inner.pending.push(Pending::from(Op::Dropped(*table, index)));
+                    inner.note_changed(index, *table);
                     self.persist_later(&mut inner, index, entry);
                     out.queued = true;
                 }
@@ -191,7 +194,6 @@ impl Shard {
         if !inner.jobs.iter().any(waiting) {
             inner.queue(index, entry.proposed_at.0, TableId(0), JobKind::Persist);
         }
-        inner.forget_dropped(index);
     }
 }
 

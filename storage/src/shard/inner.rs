@@ -2,7 +2,7 @@
 
 use super::dedup::Dedup;
 use super::types::{Lane, LogPosition, ShardOptions};
-use super::versions::{Needless, Versions};
+use super::versions::OldDefinitions;
 use crate::build::merge;
 use crate::error::{Error, Result};
 use crate::manifest::{MergeEntry, Op, Overtaken, PartEntry, State};
@@ -62,7 +62,9 @@ pub(crate) struct AsidePart {
 }
 
 pub(crate) struct Table {
-    pub versions: Versions,
+    pub schemas: Vec<Arc<TableSchema>>,
+    /// No write may set out in this version, or an earlier one.
+    pub outdated: Option<SchemaVersion>,
     pub active: Memtable,
     pub frozen: Vec<Frozen>,
     pub parts: BTreeMap<PartId, OpenPart>,
@@ -81,7 +83,8 @@ impl Table {
     /// Nothing but a place for schemas, until the first of them comes.
     pub fn empty() -> Table {
         Table {
-            versions: Versions::default(),
+            schemas: Vec::new(),
+            outdated: None,
             active: Memtable::default(),
             frozen: Vec::new(),
             parts: BTreeMap::new(),
@@ -112,10 +115,10 @@ impl Table {
         self.parts.get(&id).map(|p| &p.entry).or_else(aside)
     }
     pub fn schema(&self) -> Option<&Arc<TableSchema>> {
-        self.versions.newest()
+        self.schemas.last()
     }
     pub fn version(&self, version: SchemaVersion) -> Option<&Arc<TableSchema>> {
-        self.versions.get(version)
+        self.schemas.get(self.schemas.binary_search_by_key(&version, |s| s.version).ok()?)
     }
     /// First index of a row that is only in memory.
     pub fn first_index(&self, except: Option<u64>) -> Option<u64> {
@@ -289,10 +292,7 @@ pub(crate) struct Inner {
     pub overtaken: BTreeMap<(u64, PartId), Overtaken>,
     /// The schema versions that the jobs of some entries had before the start. The manifest may know newer ones.
     pub versions: BTreeMap<u64, SchemaVersion>,
-    /// Old versions of tables that wait for the manifest to cover an entry, in the order of these.
-    pub needless: VecDeque<Needless>,
-    /// The last entry that the log had at the start.
-    pub replayed: u64,
+    pub old: OldDefinitions,
     pub leftovers: super::leftovers::Pause,
     /// Flushes and merges done since the shard was opened.
     pub flushes: u64,
@@ -348,7 +348,7 @@ impl Inner {
                 aside.insert(entry.id, AsidePart { label: *label, entry: entry.clone(), reader });
             }
             let table = Table {
-                versions: Versions::of(&t.schemas),
+                schemas: t.schemas.clone(),
                 parts,
                 lost,
                 aside,

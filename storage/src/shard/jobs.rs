@@ -133,7 +133,14 @@ impl Shard {
     fn run(&self, job: &Taken) -> Result<()> {
         self.vacate(job.index)?;
         match &job.kind {
-            JobKind::Persist => self.commit(Some(job.id), Vec::new(), |_| ()),
+            JobKind::Persist => {
+                self.commit(Some(job.id), Vec::new(), |_| ())?;
+                // That may have made large definitions needless, and no other edit may come for long.
+                let mut manifest = self.manifest.lock();
+                manifest.rewrite_if_due()?;
+                self.manifest_bytes.store(manifest.bytes(), Ordering::Relaxed);
+                Ok(())
+            }
             JobKind::Flush { schema } => {
                 let batches = {
                     let inner = self.lock();
@@ -477,7 +484,7 @@ impl Shard {
         let done: Vec<Pending> = inner.pending.drain(..pending).collect();
         inner.dedup.written(written);
         inner.durable = through.checked_sub(1).and_then(|i| manifest.state.position(i));
-        let forgotten = inner.forget_versions(&mut manifest.state);
+        let forgotten = inner.forget_definitions(&mut manifest.state);
         manifest.note_forgotten(forgotten);
         inner.overtaken.retain(|(index, _), _| *index >= through);
         install(&mut inner);

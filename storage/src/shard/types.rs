@@ -82,6 +82,8 @@ pub struct ShardOptions {
     pub flush_age_seconds: u64,
     /// ... or when it holds back this much of the log.
     pub held_bytes: u64,
+    /// Bytes of earlier versions and dropped tables that a lone voter keeps for the writes that are under way.
+    pub old_definition_bytes: u64,
     /// Rows of a granule. Part of what replicas must agree on; changed in tests only.
     pub granule_rows: usize,
     /// Largest part a merge makes, in bytes on disk.
@@ -128,6 +130,7 @@ impl ShardOptions {
             files: OpenFiles::new(limits::OPEN_PART_FILES),
             flush_age_seconds: limits::FLUSH_AGE_SECONDS,
             held_bytes: limits::WAL_HELD_BYTES,
+            old_definition_bytes: total / 64,
             granule_rows: 8192,
             merge_bytes: 4 << 30,
             merge_fan: 8,

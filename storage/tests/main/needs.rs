@@ -5,7 +5,7 @@ use arrow::array::AsArray;
 use arrow::datatypes::UInt64Type;
 use olly_env::Env;
 use olly_storage::shard::{LogHeld, Shard, ShardOptions, StoppedMerges};
-use olly_types::command::{Command, Schemas as _, Section};
+use olly_types::command::{Command, Schemas as _};
 use olly_types::port::{Access, Merges, ScanColumn, ScanRequest};
 use olly_types::{ColumnId, GroupId, TableSchema, TenantId, UnixNanos, Value};
 use std::sync::Arc;
@@ -399,7 +399,7 @@ fn old_versions_are_forgotten_once_the_log_names_them_no_more() {
     let next = log.len() as u64;
     shard.apply(at(next), &entry(0, next, Command::Flush { table: first.id })).unwrap();
     run_all(&shard);
-    assert_eq!([1, 199, 200, 1200].map(|n| known(&shard, n)), [false, false, true, true]);
+    assert_eq!([1, 200, 201, 1200].map(|n| known(&shard, n)), [false, false, true, true]);
     assert_eq!(ordered(read(&shard, 0, &of(1200))), ordered(rows(0..10)));
 }
 
@@ -421,30 +421,57 @@ fn lead(shard: &Shard, command: Command) {
     due.into_iter().filter(|c| matches!(c, Command::Flush { .. })).for_each(apply);
 }
 
+/// A shard of a lone voter, which has 8 MiB for old definitions, whose log ended at this entry.
+fn alone(env: &Env, replayed: u64) -> Arc<Shard> {
+    let shard = open(env);
+    shard.leads_alone(LogIndex(replayed));
+    shard
+}
+
+/// How many of the first twenty versions of these tables the shard has.
+fn known(shard: &Shard, tables: std::ops::Range<u32>) -> usize {
+    let all = tables.flat_map(|table| (1..=20).map(move |version| (logs(table).id, SchemaVersion(version))));
+    all.filter(|(table, version)| shard.schema(*table, *version).is_some()).count()
+}
+
 #[test]
 fn few_large_versions_are_kept_though_rows_hold_the_log_back() {
     let env = Env::sim(18);
-    let kept = |shard: &Shard| (1..=20).filter(|n| shard.schema(logs(1).id, large(1, *n).version).is_some()).count();
-    let shard = open(&env);
+    let shard = alone(&env, 0);
     for n in 1..=20 {
         lead(&shard, Command::RegisterSchema(large(1, n)));
-        // The oldest that may set out, and so in the next round one that was on its way.
-        let oldest = large(1, n.saturating_sub(3).max(1));
-        lead(&shard, write(&oldest, None, &rows(u64::from(n)..u64::from(n) + 1)));
-        assert!(kept(&shard) <= 6, "{} at {n}", kept(&shard));
+        // It was on its way when that outdated it.
+        lead(&shard, write(&large(1, n.saturating_sub(3).max(1)), None, &rows(u64::from(n)..u64::from(n) + 1)));
+        assert!(known(&shard, 1..2) <= 6, "{} at {n}", known(&shard, 1..2));
     }
-    assert_eq!([17, 18].map(|n| shard.is_outdated(logs(1).id, large(1, n).version)), [true, false]);
+    assert_eq!([17, 18].map(|n| shard.is_outdated(logs(1).id, SchemaVersion(n))), [true, false]);
     lead(&shard, Command::Flush { table: logs(1).id });
-    assert_eq!(kept(&shard), 4);
+    assert_eq!(known(&shard, 1..2), 4);
     drop(shard);
     let shard = open(&env);
-    assert!(kept(&shard) <= 10, "{}", kept(&shard));
+    assert!(known(&shard, 1..2) <= 12, "{}", known(&shard, 1..2));
     assert_eq!(ordered(read(&shard, 0, &large(1, 20))), ordered(rows(1..21)));
 }
 
 #[test]
+fn all_tables_share_the_room_for_old_definitions() {
+    let shard = alone(&Env::sim(21), 0);
+    for (version, table) in (1..=3).flat_map(|version| (1..5).map(move |table| (version, table))) {
+        lead(&shard, Command::RegisterSchema(large(table, version)));
+    }
+    assert_eq!(known(&shard, 1..5), 4 + 3);
+}
+
+#[test]
+fn one_of_several_voters_goes_by_count_alone() {
+    let shard = open(&Env::sim(23));
+    (1..=6).for_each(|n| lead(&shard, Command::RegisterSchema(large(1, n))));
+    assert_eq!((known(&shard, 1..2), shard.is_outdated(logs(1).id, SchemaVersion(1))), (6, false));
+}
+
+#[test]
 fn new_definitions_are_to_wait_until_the_old_ones_are_gone() {
-    let shard = open(&Env::sim(22));
+    let shard = alone(&Env::sim(22), 0);
     let mut log = vec![Command::RegisterSchema(large(1, 1)), write(&large(1, 1), None, &rows(0..1))];
     log.extend((2..=7).map(|n| Command::RegisterSchema(large(1, n))));
     for (index, command) in (0..).zip(log) {
@@ -460,51 +487,38 @@ fn new_definitions_are_to_wait_until_the_old_ones_are_gone() {
 
 #[test]
 fn large_definitions_of_dropped_tables_go_early() {
-    let shard = open(&Env::sim(19));
+    let shard = alone(&Env::sim(19), 0);
     lead(&shard, Command::RegisterSchema(logs(1)));
-    for n in 2..12 {
+    for n in 2..14 {
         lead(&shard, write(&logs(1), None, &rows(0..1)));
         lead(&shard, Command::RegisterSchema(large(n, 1)));
         lead(&shard, Command::DropTable(logs(n).id));
         // One that was on its way.
         lead(&shard, write(&large(n, 1), None, &rows(0..1)));
-        assert!((2..12).filter(|n| shard.schema(logs(*n).id, large(*n, 1).version).is_some()).count() <= 4);
+        assert!(known(&shard, 2..14) <= 5, "{} at {n}", known(&shard, 2..14));
     }
 }
 
 #[test]
-fn versions_stay_during_the_replay_of_a_log_whose_build_took_older_writes() {
+fn no_version_goes_before_the_replay_has_ended() {
     let mut log: Vec<Command> = (1..=6).map(|n| Command::RegisterSchema(large(1, n))).collect();
     log.push(write(&large(1, 1), None, &rows(0..10)));
-    let shard = open(&Env::sim(20));
-    let has_first = || shard.schema(logs(1).id, large(1, 1).version).is_some();
-    shard.replays_to(olly_types::LogIndex(6));
+    let shard = alone(&Env::sim(20), 6);
     for command in log {
         lead(&shard, command);
-        assert!(has_first());
     }
+    assert_eq!(known(&shard, 1..2), 6);
     lead(&shard, Command::Flush { table: logs(1).id });
-    assert!(!has_first());
+    assert_eq!(known(&shard, 1..2), 4);
 }
 
 #[test]
-fn a_dropped_table_stays_for_a_duplicate_that_names_it() {
-    let (shard, source, target) = (open(&Env::sim(21)), logs(1), large(2, 3));
-    lead(&shard, Command::RegisterSchema(source.clone()));
-    (1..=3).for_each(|n| lead(&shard, Command::RegisterSchema(large(2, n))));
-    let mut request = write(&source, Some(1), &rows(0..1));
-    if let Command::Write { requests } = &mut request {
-        let own = requests[0].sections[0].clone();
-        requests[0].sections.push(Section { table: target.id, schema_version: target.version, ..own });
-    }
-    lead(&shard, request.clone());
-    lead(&shard, Command::DropTable(target.id));
-    // These rows hold the log back before the duplicate, and no flush comes.
-    let next = shard.applied().unwrap().index.0 + 1;
-    for (index, command) in (next..).zip([write(&source, None, &rows(1..2)), request, Command::RegisterSchema(logs(3))])
-    {
-        shard.apply(at(index), &entry(0, index, command)).unwrap();
-        run_all(&shard);
-    }
-    assert!(shard.schema(target.id, target.version).is_some());
+fn what_a_start_finds_in_the_manifest_goes_too() {
+    let env = Env::sim(24);
+    let shard = open(&env);
+    (1..=6).for_each(|n| lead(&shard, Command::RegisterSchema(large(1, n))));
+    drop(shard);
+    let shard = alone(&env, 5);
+    lead(&shard, Command::RegisterSchema(logs(2)));
+    assert_eq!(known(&shard, 1..2), 3);
 }
