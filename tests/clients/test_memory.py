@@ -306,13 +306,12 @@ def test_a_start_with_less_memory_than_its_log_needs_warns_and_has_all_rows(own)
     assert server.client().rows("SELECT DISTINCT total_rows FROM system.tables WHERE name LIKE 't_' AND database = 'default'") == [[2500]]
 
 
-def test_alters_of_a_large_definition_without_a_pause_leave_few_old_ones(own):
+def test_alters_of_large_definitions_without_a_pause_leave_few_old_ones(own):
     server = own("--memory", f"{BUDGET_MIB}MiB").start()
-    server.query("CREATE TABLE t (k UInt32) ENGINE = MergeTree ORDER BY k")
-    for n in range(25):
-        server.query(f"ALTER TABLE t ADD COLUMN c{n} UInt8 COMMENT '{'x' * 200_000}'")
+    for table in "tuvw":
+        server.query(f"CREATE TABLE {table} (k UInt32, c UInt8 COMMENT '{'x' * 3_000_000}') ENGINE = MergeTree ORDER BY k", max_query_size=4 * MIB)
     with concurrent.futures.ThreadPoolExecutor(1) as pool:
-        altered, rows = pool.submit(lambda: [server.query(f"ALTER TABLE t MODIFY COMMENT '{n}'") for n in range(50)]), 0
+        altered, rows = pool.submit(lambda: [server.query(f"ALTER TABLE {table} MODIFY COMMENT '{n}'") for n in range(16) for table in "tuvw"]), 0
         while not altered.done():
             try:
                 server.query(f"INSERT INTO t (k) VALUES ({rows})")
@@ -323,6 +322,6 @@ def test_alters_of_a_large_definition_without_a_pause_leave_few_old_ones(own):
     before = server.peak_mib()
     server.kill()
     server.start()
-    print(f"50 ALTERs of 5 MB: {before:.0f} MiB, the start after a kill {server.peak_mib():.0f}")
+    print(f"64 ALTERs of 3 MB: {before:.0f} MiB, the start after a kill {server.peak_mib():.0f}")
     assert max(before, server.peak_mib()) < BUDGET_MIB
     assert server.query("SELECT count(), uniqExact(k) FROM t") == f"{rows}\t{rows}\n"

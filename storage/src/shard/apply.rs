@@ -34,6 +34,7 @@ impl Shard {
                 }
             }
             Command::RegisterSchema(schema) => {
+                inner.note_registered(index, schema);
                 let known = inner.tables.get(&schema.id);
                 if known.is_none_or(|t| t.version(schema.version).is_none()) {
                     let table = inner.tables.entry(schema.id).or_insert_with(Table::empty);
@@ -194,6 +195,7 @@ impl Shard {
         if !inner.jobs.iter().any(waiting) {
             inner.queue(index, entry.proposed_at.0, TableId(0), JobKind::Persist);
         }
+        inner.forget_dropped(index);
     }
 }
 

@@ -1,5 +1,5 @@
 //! Old definitions: the earlier versions of tables, and tables that were dropped. Each ALTER, RENAME and EXCHANGE makes a version, and
-//! only entries and jobs name them: parts say themselves what they hold.
+//! only entries and jobs need them: parts say themselves what they hold, and are at worst merged once more (`leftovers.rs`).
 //!
 //! Invariant: a definition goes only once the manifest covers an entry that no write of it can follow, so that no replay meets a write
 //! which it cannot read. The leader refuses writes of [outdated](Shard::is_outdated) versions and of dropped tables; two rules see to
@@ -92,15 +92,18 @@ impl Shard {
 }
 
 impl Inner {
+    /// Notes an entry that brings a version, also where the manifest has it already.
+    pub(super) fn note_registered(&mut self, index: u64, schema: &TableSchema) {
+        if let Some(far_behind) = schema.version.0.checked_sub(KEPT) {
+            let old = Old { table: schema.id, version: Some(SchemaVersion(far_behind)), bytes: 0 };
+            self.old.needless.push_back((index.max(self.old.replayed), old));
+        }
+    }
+
     /// Notes an entry that has given a table a new version, or has dropped it.
     pub(super) fn note_changed(&mut self, index: u64, table: TableId) {
         self.note_behind_writes(index);
-        self.forget_dropped(index);
         let Some(t) = self.tables.get(&table) else { return };
-        let far_behind = t.schema().and_then(|newest| newest.version.0.checked_sub(KEPT)).map(SchemaVersion);
-        if t.schemas.first().is_some_and(|oldest| Some(oldest.version) <= far_behind) {
-            self.old.needless.push_back((index.max(self.old.replayed), Old { table, version: far_behind, bytes: 0 }));
-        }
         let retired = t.schemas.iter().nth_back(usize::from(t.dropped.is_none())).filter(|_| self.old.room.is_some());
         if let Some(old) = retired.map(|schema| Old::of(schema, t.dropped.is_some())) {
             self.retire(old);
@@ -129,7 +132,7 @@ impl Inner {
     }
 
     /// Forgets the dropped tables that no entry has named for long.
-    fn forget_dropped(&mut self, index: u64) {
+    pub(super) fn forget_dropped(&mut self, index: u64) {
         // A replay starts behind what the manifest covers: every entry that names the table must lie below that, or it could
         // no longer be decoded when another table holds the log back.
         let covered = self.durable.map_or(0, |p| p.index.0);

@@ -7,7 +7,7 @@ use olly_env::Env;
 use olly_storage::shard::{LogHeld, Shard, ShardOptions, StoppedMerges};
 use olly_types::command::{Command, Schemas as _};
 use olly_types::port::{Access, Merges, ScanColumn, ScanRequest};
-use olly_types::{ColumnId, GroupId, TableSchema, TenantId, UnixNanos, Value};
+use olly_types::{ColumnId, GroupId, LogIndex, SchemaVersion, TableSchema, TenantId, UnixNanos, Value};
 use std::sync::Arc;
 
 fn rows(range: std::ops::Range<u64>) -> Vec<Vec<Value>> {
@@ -240,7 +240,6 @@ fn a_part_with_rows_from_before_its_ttl_waits_for_the_earlier_one_too() {
 
 #[test]
 fn a_part_is_merged_by_itself_once_its_table_has_lost_a_column() {
-    use olly_types::SchemaVersion;
     let (env, stopped) = (Env::sim(19), Arc::new(StoppedMerges::default()));
     let own = ShardOptions { stopped: Arc::clone(&stopped), ..options() };
     let shard = Shard::open(&env, "groups/1", GroupId(1), own).unwrap();
@@ -375,7 +374,6 @@ fn the_wish_for_small_granules_gives_way_where_they_have_many_pages() {
 
 #[test]
 fn old_versions_are_forgotten_once_the_log_names_them_no_more() {
-    use olly_types::SchemaVersion;
     let (env, first) = (Env::sim(17), logs(1));
     let of = |n: u32| Arc::new(TableSchema { version: SchemaVersion(n), ..(*first).clone() });
     let known = |shard: &Shard, n: u32| shard.schema(first.id, SchemaVersion(n)).is_some();
@@ -405,7 +403,7 @@ fn old_versions_are_forgotten_once_the_log_names_them_no_more() {
 
 /// A version of a table whose definition has 3 MiB.
 fn large(table: u32, version: u32) -> Arc<TableSchema> {
-    let (version, comment) = (olly_types::SchemaVersion(version), "c".repeat(3 << 20));
+    let (version, comment) = (SchemaVersion(version), "c".repeat(3 << 20));
     Arc::new(TableSchema { version, comment, ..(*logs(table)).clone() })
 }
 
