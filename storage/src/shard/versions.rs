@@ -37,7 +37,7 @@ struct Old {
 impl Old {
     fn of(schema: &TableSchema, is_dropped: bool) -> Old {
         let bytes = serde_json::to_vec(schema).map_or(0, |json| json.len() as u64);
-        Old { table: schema.id, version: Some(schema.version).filter(|_| !is_dropped), bytes }
+        Old { table: schema.id, version: (!is_dropped).then_some(schema.version), bytes }
     }
 }
 
