@@ -29,15 +29,20 @@ KEYS = [
 
 
 @pytest.fixture(scope="module")
-def ours(tmp_path_factory):
+def spilling(tmp_path_factory):
     folder = tmp_path_factory.mktemp("spilling")
     server = Server(folder / "data", "--memory", "2GiB", env=with_processors(folder, 16)).start()
     try:
         for sql in TABLES:
             server.query(sql)
-        yield server.query
+        yield server
     finally:
         server.end()
+
+
+@pytest.fixture(scope="module")
+def ours(spilling):
+    return spilling.query
 
 
 @pytest.fixture(scope="module")
@@ -97,9 +102,12 @@ def test_many_small_runs_become_few_files(own, tmp_path):
     assert is_equal
 
 
-def test_texts_that_begin_with_each_other(ours):
+def test_texts_that_begin_with_each_other(spilling):
     """To compare all that is left of them for each seven bytes would take time by the cube of their number."""
-    lengths = ours("SELECT length(s) FROM (SELECT repeat('a', 15000 - number) AS s FROM numbers(15000) ORDER BY s)", max_execution_time=30)
+    began = spilling.cpu_seconds()
+    lengths = spilling.query("SELECT length(s) FROM (SELECT repeat('a', 15000 - number) AS s FROM numbers(15000) ORDER BY s)", max_execution_time=100)
+    # Not by the clock: the other lanes of the tests have the same processors.
+    assert spilling.cpu_seconds() - began < 30
     assert lengths.split() == [str(n + 1) for n in range(15000)]
 
 
