@@ -5,8 +5,8 @@ use arrow::array::AsArray;
 use arrow::datatypes::UInt64Type;
 use olly_env::Env;
 use olly_storage::shard::{LogHeld, Shard, ShardOptions, StoppedMerges};
-use olly_types::command::{Command, Schemas as _};
-use olly_types::port::{Access, Merges, ScanColumn, ScanRequest};
+use olly_types::command::{Command, Schemas as _, Section};
+use olly_types::port::{Access, Merges, ScanColumn, ScanRequest, Written};
 use olly_types::{ColumnId, GroupId, LogIndex, SchemaVersion, TableSchema, TenantId, UnixNanos, Value};
 use std::sync::Arc;
 
@@ -324,6 +324,32 @@ fn a_dropped_table_is_known_as_long_as_the_log_names_it() {
     assert!(known(&shard));
     step(31_000, Command::Truncate(kept.id));
     assert!(!known(&shard));
+}
+
+#[test]
+fn a_dropped_table_stays_for_a_duplicate_that_names_it() {
+    let (shard, source, target) = (open(&Env::sim(25)), logs(1), logs(2));
+    let step = |index: u64, command| {
+        let applied = shard.apply(at(index), &entry(0, index, command)).unwrap();
+        run_all(&shard);
+        applied.written
+    };
+    let mut request = write(&source, Some(1), &rows(0..1));
+    let Command::Write { requests } = &mut request else { panic!("no write") };
+    let of_view = Section { table: target.id, ..requests[0].sections[0].clone() };
+    requests[0].sections.push(of_view);
+    step(0, Command::RegisterSchema(source.clone()));
+    step(1, Command::RegisterSchema(target.clone()));
+    step(2, request.clone());
+    step(3, Command::Flush { table: source.id });
+    step(4, Command::DropTable(target.id));
+    step(5, Command::RegisterSchema(logs(3)));
+    // It holds the log back before the duplicate, which a replay decodes.
+    step(6, write(&source, None, &rows(1..2)));
+    assert_eq!(step(7, request), [Written::Duplicate]);
+    step(20_000, Command::RegisterSchema(logs(4)));
+    assert_eq!(shard.flushed_through(), Some(at(5)));
+    assert!(shard.schema(target.id, target.version).is_some());
 }
 
 /// A table of a hundred maps, whose granules may have 25,801 pages each, and 500 rows for it.
