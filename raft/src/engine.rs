@@ -66,6 +66,8 @@ impl Setup {
 pub(crate) struct Engine {
     pub(crate) identity: Identity,
     disk: Arc<dyn olly_env::Disk>,
+    /// The one that it was opened on.
+    pub(crate) runtime: tokio::runtime::Handle,
     pub(crate) options: Options,
     pub(crate) wal: Arc<Wal>,
     pub(crate) poison: Poison,
@@ -162,6 +164,7 @@ impl Engine {
         Ok(Engine {
             identity,
             disk: Arc::clone(&env.disk),
+            runtime: tokio::runtime::Handle::current(),
             stopped: setup.options.shards.as_ref().map(|s| Arc::clone(&s.stopped)).unwrap_or_default(),
             options: setup.options,
             wal,

@@ -65,13 +65,12 @@ impl Node {
                     return drop(opened_tx.send(Err(error)));
                 }
             };
-            let handle = runtime.handle().clone();
             runtime.block_on(async move {
                 let engine = match Engine::open(&env, setup, poison.clone()).await {
                     Ok(engine) => Arc::new(engine),
                     Err(e) => return drop(opened_tx.send(Err(e))),
                 };
-                let ports = Arc::new(Ports { engine: Arc::clone(&engine), runtime: handle });
+                let ports = Arc::new(Ports { engine: Arc::clone(&engine) });
                 drop(opened_tx.send(Ok(ports)));
                 run(engine, recovery_tx, stop).await;
                 let _ = stopped_tx.send(true);

@@ -29,8 +29,6 @@ const ROOM_LOOK_MS: u64 = 10;
 /// The engine as the edge sees it; calls may come from any runtime.
 pub(crate) struct Ports {
     pub(crate) engine: Arc<Engine>,
-    /// The Raft thread's runtime.
-    pub(crate) runtime: tokio::runtime::Handle,
 }
 
 /// The error of a write that waits no longer for a table whose writes are held.
@@ -45,6 +43,15 @@ async fn given_up(patience: &mut Patience<'_>) -> Error {
 }
 
 impl Engine {
+    /// Runs a call on the Raft thread, to the end even when the caller goes away.
+    async fn detached<T, F>(self: &Arc<Self>, call: impl FnOnce(Arc<Engine>) -> F) -> Result<T>
+    where
+        T: Send + 'static,
+        F: Future<Output = Result<T>> + Send + 'static,
+    {
+        self.runtime.spawn(call(Arc::clone(self))).await.map_err(|_| shutting_down())?
+    }
+
     /// Whether the group has every table that a block names, in the version that it names, but for dropped tables of views.
     fn knows(&self, group: &Group, block: &WriteBlock) -> Result<bool> {
         let store = &group.data()?.store;
@@ -54,7 +61,7 @@ impl Engine {
     }
 
     /// Sees to it that the group knows the tables of a block: another client may have created one a moment ago.
-    async fn prepare(&self, group: &Group, block: &WriteBlock) -> Result<()> {
+    async fn prepare(self: &Arc<Self>, group: &Group, block: &WriteBlock) -> Result<()> {
         if self.knows(group, block)? {
             return Ok(());
         }
@@ -72,8 +79,9 @@ impl Engine {
                 return Err(Error::new(Code::LogicalError, message));
             }
         }
-        // A DDL command that failed half-way left the group behind.
-        self.reconcile().await?;
+        // A DDL command that failed half-way left the group behind. Were this given up in turn, the next change of a definition would
+        // not wait for it to be applied, and could pass the writes of what it outdates.
+        self.detached(async |engine| engine.reconcile().await).await?;
         if self.knows(group, block)? {
             return Ok(());
         }
@@ -154,7 +162,11 @@ impl Engine {
     }
 
     /// Writes blocks; answers when all are applied.
-    pub(crate) async fn run_write(&self, blocks: Vec<WriteBlock>, mut patience: Patience<'_>) -> Result<Vec<Written>> {
+    pub(crate) async fn run_write(
+        self: &Arc<Self>,
+        blocks: Vec<WriteBlock>,
+        mut patience: Patience<'_>,
+    ) -> Result<Vec<Written>> {
         let tables: BTreeSet<TableId> = blocks.iter().flat_map(|b| &b.sections).map(|s| s.table).collect();
         // Ahead of admission: who is held takes nothing of the queue that all tables share.
         let _entered = self.enter(tables, &mut patience).await?;
@@ -198,13 +210,6 @@ fn makes(command: &CatalogCommand) -> bool {
     }
 }
 
-impl Ports {
-    /// Runs on the Raft thread, to the end even when the caller goes away.
-    async fn detached<T: Send + 'static>(&self, call: impl Future<Output = Result<T>> + Send + 'static) -> Result<T> {
-        self.runtime.spawn(call).await.map_err(|_| shutting_down())?
-    }
-}
-
 #[async_trait]
 impl Proposer for Ports {
     async fn write(&self, blocks: Vec<WriteBlock>, patience: Patience<'_>) -> Result<Vec<Written>> {
@@ -224,41 +229,37 @@ impl Proposer for Ports {
         } else {
             self.engine.gate.open()?
         }
-        let engine = Arc::clone(&self.engine);
-        self.detached(async move { engine.run_ddl(command).await }).await
+        self.engine.detached(async move |engine| engine.run_ddl(command).await).await
     }
 
     async fn truncate(&self, table: TableId) -> Result<()> {
         self.engine.poison.check()?;
-        let engine = Arc::clone(&self.engine);
-        self.detached(async move { engine.run_truncate(table).await }).await
+        self.engine.detached(async move |engine| engine.run_truncate(table).await).await
     }
 
     async fn change_partitions(&self, table: TableId, which: Partitions, change: PartitionChange) -> Result<()> {
         self.engine.poison.check()?;
-        let engine = Arc::clone(&self.engine);
-        self.detached(async move {
-            match change {
+        self.engine
+            .detached(async move |engine| match change {
                 PartitionChange::Drop | PartitionChange::Detach => {
                     engine.run_take_partitions(table, &which, change).await
                 }
                 PartitionChange::Attach => engine.run_aside(table, &which, Aside::Attach).await,
                 PartitionChange::DropDetached => engine.run_aside(table, &which, Aside::Drop).await,
-            }
-        })
-        .await
+            })
+            .await
     }
 
     async fn unstage(&self, table: TableId, label: u128) -> Result<()> {
         self.engine.poison.check()?;
-        let engine = Arc::clone(&self.engine);
-        self.detached(async move { engine.run_unstage(table, label).await }).await
+        self.engine.detached(async move |engine| engine.run_unstage(table, label).await).await
     }
 
     async fn settle(&self, table: TableId, rows: Settle) -> Result<Box<dyn Settled>> {
         self.engine.poison.check()?;
-        let engine = Arc::clone(&self.engine);
-        self.detached(async move { engine.run_settle(table, rows).await.map(|settled| Box::new(settled) as _) }).await
+        self.engine
+            .detached(async move |engine| engine.run_settle(table, rows).await.map(|settled| Box::new(settled) as _))
+            .await
     }
 
     fn has_room(&self, commands: &[(GroupId, Rewrite)]) -> Result<()> {
@@ -267,14 +268,12 @@ impl Proposer for Ports {
 
     async fn rewrite(&self, tenant: TenantId, commands: Vec<(GroupId, Rewrite)>) -> Result<Vec<Result<bool>>> {
         self.engine.poison.check()?;
-        let engine = Arc::clone(&self.engine);
-        self.detached(async move { Ok(engine.run_rewrites(tenant, commands).await) }).await
+        self.engine.detached(async move |engine| Ok(engine.run_rewrites(tenant, commands).await)).await
     }
 
     async fn move_parts(&self, group: GroupId, moved: Move) -> Result<bool> {
         self.engine.poison.check()?;
-        let engine = Arc::clone(&self.engine);
-        self.detached(async move { engine.run_move(group, moved).await }).await
+        self.engine.detached(async move |engine| engine.run_move(group, moved).await).await
     }
 
     fn stop_merges(&self, table: TableId, which: Merges, stopped: bool) -> Result<()> {

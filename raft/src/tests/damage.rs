@@ -231,7 +231,7 @@ fn a_lost_part_costs_its_table_alone_and_goes_with_it() {
     runtime().block_on(async {
         let engine = open(&disk).await.unwrap();
         let tables: Vec<_> = engine.published.state().tables().cloned().collect();
-        let ports = Ports { engine: engine.clone(), runtime: tokio::runtime::Handle::current() };
+        let ports = Ports { engine: engine.clone() };
         let (mut lost, mut sound) = (Vec::new(), 0);
         for table in &tables {
             match try_ids(&ports, table.id) {
@@ -257,7 +257,7 @@ fn a_lost_part_costs_its_table_alone_and_goes_with_it() {
         drop((ports, engine));
         let engine = open(&disk).await.unwrap();
         assert_eq!(seen(&engine), state);
-        let ports = Ports { engine: engine.clone(), runtime: tokio::runtime::Handle::current() };
+        let ports = Ports { engine: engine.clone() };
         assert!(try_ids(&ports, lost[0].id).is_err());
         engine.run_truncate(lost[0].id).await.unwrap();
         engine.drive().await.unwrap();

@@ -62,7 +62,7 @@ fn a_full_disk_refuses_writes_and_passes() {
             assert_eq!(again.code, Code::NotEnoughSpace);
             // Reads go on, and so does what may give space back.
             assert_eq!(read(&engine).unwrap()[&table.0], known);
-            let ports = Ports { engine: engine.clone(), runtime: tokio::runtime::Handle::current() };
+            let ports = Ports { engine: engine.clone() };
             let mut shorter = olly_types::schema::TableSchema::clone(&runner.table(0).unwrap());
             shorter.version.0 += 1;
             ports.ddl(CatalogCommand::AlterTable { table: Box::new(shorter) }).await.unwrap();
@@ -112,7 +112,7 @@ fn a_drop_gives_space_back_where_not_a_byte_is_free() {
         }
         assert_eq!(write(&mut runner, 1, 10).await.unwrap_err().code, Code::NotEnoughSpace);
         assert_eq!((parts(), engine.gate.free_bytes()), (3, 0));
-        let ports = Ports { engine: engine.clone(), runtime: tokio::runtime::Handle::current() };
+        let ports = Ports { engine: engine.clone() };
         ports.ddl(drop_table("t0")).await.unwrap();
         for _ in 0..3 {
             engine.drive().await.unwrap();
@@ -238,7 +238,7 @@ fn full_memtables_hold_back_a_statement_and_refuse_no_ddl() {
         let given_up = engine.run_write(vec![block(1, &schema, None, batch(50, 1, 10))], enough).await;
         assert_eq!(given_up.unwrap_err(), ended);
         // What brings no rows is taken, what gives memory back all the more.
-        let ports = Ports { engine: engine.clone(), runtime: tokio::runtime::Handle::current() };
+        let ports = Ports { engine: engine.clone() };
         for command in [create("other"), drop_table("other")] {
             ports.ddl(command).await.unwrap();
         }

@@ -417,7 +417,7 @@ pub(super) fn seen(engine: &Engine) -> Seen {
 
 /// All rows by table, read as a query reads them.
 pub(super) fn read(engine: &Arc<Engine>) -> Result<BTreeMap<u32, Vec<u64>>> {
-    let ports = Ports { engine: Arc::clone(engine), runtime: tokio::runtime::Handle::current() };
+    let ports = Ports { engine: Arc::clone(engine) };
     engine.published.state().tables().map(|t| Ok((t.id.0, try_ids(&ports, t.id)?))).collect()
 }
 

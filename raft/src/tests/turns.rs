@@ -11,7 +11,7 @@ use olly_types::port::{Patience, Proposer as _, Settle, SnapshotSource as _};
 use olly_types::rows::RowSet;
 use olly_types::{Code, Error, GroupId, TableSchema, TenantId};
 
-use super::rows::{batch, block, ids};
+use super::rows::{batch, block, create, ids};
 use super::script::{Op, Runner, open_with, runtime};
 use crate::options::Options;
 use crate::write::Ports;
@@ -36,7 +36,7 @@ fn beside_jobs<F: Future<Output = ()>>(statements: impl FnOnce(Node) -> F) {
             o.shards.as_mut().unwrap().reserved_disk_bytes = 8 << 20;
         };
         let engine = open_with(&disk, reserve).await.unwrap();
-        let ports = Ports { engine: engine.clone(), runtime: tokio::runtime::Handle::current() };
+        let ports = Ports { engine: engine.clone() };
         let (mut client, driver) = (Runner::new(engine.clone()), Runner::new(engine));
         client.step(Op::Create { table: 0 }).await.unwrap();
         let schema = client.table(0).unwrap();
@@ -65,6 +65,22 @@ fn a_statement_that_must_end_does_not_wait_while_writes_are_held() {
         drop(held);
         write(Patience::Short).await.unwrap();
         assert_eq!(ids(&ports, schema.id), [0]);
+    });
+}
+
+#[test]
+fn a_write_that_is_given_up_still_makes_up_for_half_of_a_create() {
+    beside_jobs(|Node { ports, client, .. }| async move {
+        let engine = &ports.engine;
+        engine.propose_catalog(create("t1")).await.unwrap();
+        let schema = client.table(1).unwrap();
+        let write = engine.run_write(vec![block(1, &schema, None, batch(0, 1, 10))], Patience::Short);
+        assert!(write.now_or_never().is_none());
+        tokio::task::yield_now().await;
+        let _next_ddl = engine.ddl.lock().await;
+        for group in &engine.data {
+            assert!(group.data().unwrap().store.schema(schema.id, schema.version).is_some(), "group {}", group.id);
+        }
     });
 }
 
