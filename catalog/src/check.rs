@@ -43,7 +43,13 @@ pub(crate) fn schema(table: &TableSchema) -> Result<()> {
         return Err(Error::new(Code::EmptyListOfColumnsQueried, "A table needs at least one stored column"));
     }
     if table.columns.len() as u64 > limits::COLUMNS {
-        let message = format!("{} columns, at most {} are possible", table.columns.len(), limits::COLUMNS);
+        let mut message = format!("{} columns, at most {} are possible", table.columns.len(), limits::COLUMNS);
+        let hidden = table.columns.iter().filter(|c| c.hidden).count();
+        if hidden > 0 {
+            message += &format!(
+                ". {hidden} of them are hidden: they hold what keys compute, and what rows had before an ALTER"
+            );
+        }
         return Err(Error::new(Code::TooManyColumns, message));
     }
     let (mut names, mut ids) = (BTreeSet::new(), BTreeSet::new());

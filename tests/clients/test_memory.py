@@ -317,7 +317,7 @@ def test_alters_of_large_definitions_without_a_pause_leave_few_old_ones(own):
                 server.query(f"INSERT INTO t (k) VALUES ({rows})")
                 rows += 1
             except QueryError as error:
-                assert error.code == 236, "but for one that outlasts three of them"
+                assert error.code == 236, "but for one whose definition they have outdated"
         altered.result()
     before = server.peak_mib()
     server.kill()

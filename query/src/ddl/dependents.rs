@@ -128,8 +128,10 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
         ..ColumnDef::plain(c.id.0, &c.name, c.ty.clone())
     }));
     // Other commands of the ALTER may break a view, as in ClickHouse.
-    let mut only_dropped = table.clone();
-    only_dropped.columns.retain(|c| dropped.is_none_or(|gone| gone.id != c.id));
+    let only_dropped = || {
+        let columns = table.columns.iter().filter(|c| dropped.is_none_or(|gone| gone.id != c.id)).cloned().collect();
+        TableSchema { columns, ..table.clone() }
+    };
     for v in env.shared.catalog.views_of(&table.database, &table.name) {
         let mut is_named = false;
         each_expression(&mut query_of(&v)?, &mut |e| {
@@ -150,7 +152,7 @@ pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableS
         let misses = match binds(env, &v, if is_named { &barred } else { &next }) {
             Ok(after) => has_it(&before) && !has_it(&after),
             Err(e) if e.is_cut_short() => return Err(e),
-            Err(e) => e.code == Code::UnknownIdentifier || tried(binds(env, &v, &only_dropped))?.is_none(),
+            Err(e) => e.code == Code::UnknownIdentifier || tried(binds(env, &v, &only_dropped()))?.is_none(),
         };
         if misses || dropped.map_or(Ok(false), |c| depends_on(env, &v, table, c))? {
             let text =
