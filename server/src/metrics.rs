@@ -198,6 +198,7 @@ fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
         ("entry_bytes", share(seen::ENTRY_BYTES.get(), limits::ENTRY_BYTES)),
         ("row_bytes", share(seen::ROW_BYTES.get(), limits::ROW_BYTES)),
         ("attribute_key_bytes", share(seen::ATTRIBUTE_KEY_BYTES.get(), limits::ATTRIBUTE_KEY_BYTES)),
+        ("partition_key_bytes", share(seen::PARTITION_KEY_BYTES.get(), limits::PARTITION_KEY_BYTES)),
         ("map_subcolumns", share(seen::MAP_SUBCOLUMNS.get(), limits::MAP_SUBCOLUMNS)),
         ("sql_depth", share(seen::SQL_DEPTH.get(), limits::SQL_DEPTH)),
         // A query may raise its own (max_partitions_per_insert_block, max_query_size).

@@ -72,6 +72,36 @@ def test_a_partition_has_no_endless_name(small):
     small.query(f"INSERT INTO t WITH 2 AS n SELECT {MEMBERS}")
     refused(small, f"INSERT INTO t WITH 400000 AS n SELECT {MEMBERS}", 131)
     assert small.query("SELECT count() FROM t") == "1\n"
+    # Few bytes, and several rows, which are sorted by their partitions.
+    small.query(f"CREATE TABLE e (a Array(Enum8('{WORD * 10}' = 1))) ENGINE = MergeTree PARTITION BY a ORDER BY ()")
+    refused(small, "INSERT INTO e SELECT arrayWithConstant(4000 + number, 1) FROM numbers(2)", 131)
+
+
+@pytest.mark.parametrize("key, fits, too_long", [("s", 4000, 5000), ("(n, s, upper(s))", 2000, 2100), ("tuple(tuple(s))", 4000, 5000),
+                                                 ("arrayWithConstant(length(s), 1)", 650, 700), ("map(s, n)", 4000, 1_000_000)])
+def test_a_partition_key_has_a_limit(small, key, fits, too_long):
+    small.query(f"CREATE TABLE t (n UInt8, s String) ENGINE = MergeTree PARTITION BY {key} ORDER BY ()")
+    small.query("CREATE TABLE source (n UInt8, s String) ENGINE = Null")
+    small.query("CREATE MATERIALIZED VIEW v TO t AS SELECT * FROM source")
+    for table in ("t", "source"):
+        insert = f"INSERT INTO {table} SELECT 1, repeat('x', arrayJoin([1, {{}}, 2]))"
+        small.query(insert.format(fits))
+        with pytest.raises(QueryError, match=r"Code: 131.* bytes in PARTITION BY .* of table default.t, over the limit of 4096 bytes.*hash"):
+            small.query(insert.format(too_long))
+    assert small.query("SELECT count() FROM t") == "6\n"
+    assert 0.9 < small.metrics()['limit_fill{limit="partition_key_bytes"}'] <= 1
+
+
+def test_a_long_text_that_is_not_in_the_partition_key_does_not_count(small):
+    small.query("CREATE TABLE t (s String) ENGINE = MergeTree PARTITION BY (cityHash64(s) % 16, left(s, 1), nullIf(s, upper(s))) ORDER BY () SETTINGS allow_nullable_key = 1")
+    small.query("INSERT INTO t SELECT repeat('X', 10000 + number) FROM numbers(3)")
+    assert small.query("SELECT count() FROM t") == "3\n"
+
+
+def test_arrays_in_a_partition_key_ask_before_they_are_compared(small):
+    small.query("CREATE TABLE t (a Array(UInt8)) ENGINE = MergeTree PARTITION BY a ORDER BY ()")
+    row = b"\xd8\x04" + bytes(600)
+    refused(small, "INSERT INTO t FORMAT RowBinary", body=row * 20_000, max_memory_usage=150 << 20)
 
 
 def test_a_parameter_has_no_endless_name(small):

@@ -161,6 +161,20 @@ def test_a_view_with_too_many_partitions_is_no_overload(own, service):
     assert status == 400 and b"Too many partitions" in answer, answer
 
 
+def test_rows_with_too_long_a_partition_key_are_refused_alone(own, service):
+    server = own().start()
+    made = server.query("SHOW CREATE TABLE otel_logs FORMAT TSVRaw")
+    server.query(made.replace("CREATE", "CREATE OR REPLACE", 1).replace("PARTITION BY toDate(Timestamp)", "PARTITION BY (toDate(Timestamp), Body)"))
+    told = send_bodies(server, service, "a", "x" * 5000, "b" * 4000, "y" * 6000)
+    assert told.rejected_log_records == 2
+    assert told.error_message.startswith("2 rejected: the partition key is too long (the first in otel_logs: ") and "4096 bytes" in told.error_message
+    assert send_bodies(server, service, "x" * 5000).rejected_log_records == 1
+    server.query("CREATE MATERIALIZED VIEW v ENGINE = MergeTree PARTITION BY repeat(Body, 2) ORDER BY () AS SELECT Body FROM otel_logs")
+    told = send_bodies(server, service, "c", "z" * 3000)
+    assert told.rejected_log_records == 1 and "a materialized view fails" in told.error_message and "4096 bytes" in told.error_message
+    assert server.query("SELECT left(Body, 1) AS first FROM otel_logs ORDER BY first").split() == ["a", "b", "c"]
+
+
 def test_no_alter_takes_a_column_from_under_a_view(own, service):
     server = own().start()
     for sql in ("ALTER TABLE otel_logs ADD COLUMN method String MATERIALIZED LogAttributes['method']", "CREATE TABLE teams (team String) ENGINE = Memory",

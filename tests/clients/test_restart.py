@@ -551,10 +551,10 @@ def test_keys_that_no_flush_has_memory_for_are_refused(own):
     server = own("--memory", "256MiB").start()
     ty = b"Tuple(LowCardinality(String))"
     server.query(f"CREATE TABLE w (c {ty.decode()}) ENGINE = MergeTree PARTITION BY c ORDER BY ()")
-    # 6,000 rows that share a text of 100,000 bytes.
-    column = struct.pack("<QQQ", 1, 0x600, 1) + b"\xa0\x8d\x06" + b"x" * 100_000 + struct.pack("<Q", 6000) + bytes(6000)
+    # 150,000 rows that share a text of 4,000 bytes.
+    column = struct.pack("<QQQ", 1, 0x600, 1) + b"\xa0\x1f" + b"x" * 4000 + struct.pack("<Q", 150_000) + bytes(150_000)
     with pytest.raises(QueryError, match="Code: 241"):
-        server.query("INSERT INTO w FORMAT Native", body=b"\1\xf0\x2e\1c" + bytes([len(ty)]) + ty + column)
+        server.query("INSERT INTO w FORMAT Native", body=b"\1\xf0\x93\x09\1c" + bytes([len(ty)]) + ty + column)
     server.query("INSERT INTO w VALUES (tuple('a'))")
     assert server.query("SELECT c.1 FROM w") == "a\n"
 

@@ -60,6 +60,8 @@ limits! {
     MAP_SUBCOLUMNS = 256, "columns";
     /// Partitions one insert may touch.
     INSERT_PARTITIONS = 100, "partitions";
+    /// A new row's values in PARTITION BY together, as a text. Each part keeps them in memory and in the manifest.
+    PARTITION_KEY_BYTES = 4_096, "bytes";
     /// Depth of a SQL syntax tree.
     SQL_DEPTH = 1_000, "levels";
     /// Length of a SQL text (without inline data).
@@ -121,7 +123,7 @@ pub mod seen {
     macro_rules! marks {
         ($($name:ident)*) => { $(pub static $name: Most = Most(AtomicU64::new(0));)* };
     }
-    marks!(ENTRY_BYTES ROW_BYTES ATTRIBUTE_KEY_BYTES MAP_SUBCOLUMNS INSERT_PARTITIONS SQL_DEPTH SQL_BYTES QUERY_SPILL_BYTES MERGE_BYTES);
+    marks!(ENTRY_BYTES ROW_BYTES ATTRIBUTE_KEY_BYTES MAP_SUBCOLUMNS INSERT_PARTITIONS PARTITION_KEY_BYTES SQL_DEPTH SQL_BYTES QUERY_SPILL_BYTES MERGE_BYTES);
 }
 
 /// Bytes of [`WRITE_HEADROOM_PERCENT`] in a budget of `total`.

@@ -116,6 +116,8 @@ pub enum Cause {
     Error(String),
     /// A materialized view fails for it, or for rows that it could not be told from: the first error.
     View(String),
+    /// Its values in PARTITION BY are too long: the error of the first such row.
+    PartitionKey(String),
 }
 
 /// Blocks as they are to be proposed, and what was taken out of them.

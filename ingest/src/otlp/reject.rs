@@ -22,10 +22,11 @@ pub enum Reason {
     Constraint,
     Uncomputable,
     View,
+    PartitionKeyTooLong,
 }
 
 impl Reason {
-    pub const ALL: [Reason; 12] = [
+    pub const ALL: [Reason; 13] = [
         Reason::TooOld,
         Reason::TooNew,
         Reason::TimeOutOfRange,
@@ -38,6 +39,7 @@ impl Reason {
         Reason::Constraint,
         Reason::Uncomputable,
         Reason::View,
+        Reason::PartitionKeyTooLong,
     ];
 
     /// The `reason` label of the metric.
@@ -55,6 +57,7 @@ impl Reason {
             Reason::Constraint => "constraint",
             Reason::Uncomputable => "uncomputable",
             Reason::View => "view",
+            Reason::PartitionKeyTooLong => "partition_key_too_long",
         }
     }
 
@@ -73,6 +76,7 @@ impl Reason {
             Reason::Constraint => "a CHECK does not hold",
             Reason::Uncomputable => "a CHECK, a TTL or a default cannot be computed",
             Reason::View => "a materialized view fails for them, or for records beside them",
+            Reason::PartitionKeyTooLong => "the partition key is too long",
         }
     }
 }
@@ -123,6 +127,7 @@ impl Rejections {
             }
             Cause::Error(error) => self.add_failed(Reason::Uncomputable, rows, &table, &error),
             Cause::View(error) => self.add_failed(Reason::View, rows, &table, &error),
+            Cause::PartitionKey(error) => self.add_failed(Reason::PartitionKeyTooLong, rows, &table, &error),
         }
     }
     fn add_failed(&mut self, reason: Reason, rows: u64, table: &str, error: &str) {

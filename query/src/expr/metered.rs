@@ -255,6 +255,11 @@ fn all_encoded_bytes(columns: &[ArrayRef]) -> u128 {
     nested.map(|column| encoded_bytes(column.as_ref(), 0, column.len())).sum()
 }
 
+/// What the nested ones among them take while they are put into the row format, about: their items are there twice.
+pub fn encoding_bytes(columns: &[ArrayRef]) -> u64 {
+    u64::try_from(all_encoded_bytes(columns)).unwrap_or(u64::MAX).saturating_mul(2)
+}
+
 /// Whether the row format is a multiple of these columns: so it is of arrays of narrow items, and not of arrays and maps of texts.
 pub fn grows_in_rows(columns: &[ArrayRef]) -> bool {
     let encoded = all_encoded_bytes(columns);

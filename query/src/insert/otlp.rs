@@ -6,6 +6,7 @@
 use super::arrival;
 use super::complete::{BatchCompleter, Completer};
 use super::halves::{Sifted, sifted};
+use super::partitions::{long_keys, too_long};
 use super::sections::weigh;
 use super::storable::Storable;
 use super::views::{Followers, Trials, are_followed, has_all_columns, with_rows_of_views};
@@ -15,10 +16,10 @@ use crate::engine::execute::server_env;
 use crate::engine::{Block, Engine};
 use crate::exec::{Ending, QueryEnv};
 use crate::sql::display::format_expr;
-use arrow::array::BooleanArray;
+use arrow::array::{BooleanArray, BooleanBufferBuilder};
 use arrow::buffer::BooleanBuffer;
 use async_trait::async_trait;
-use olly_types::batch::Batch;
+use olly_types::batch::{Batch, to_carrier};
 use olly_types::budget::Reservation;
 use olly_types::command::Section;
 use olly_types::port::{CatalogView, Cause, Completed, Derive, InsertPipeline, Violation, WriteBlock};
@@ -187,12 +188,35 @@ fn settle_trace_times(catalog: &dyn CatalogView, block: &mut WriteBlock) -> Vec<
     usual.iter().map(|view| view.id).collect()
 }
 
-/// The section's table, if it has constraints, a TTL that may fail, columns that the section has not, or other keys than it has.
+/// The section's table, if it has constraints, a TTL that may fail, columns that the section has not, other keys than it has, or a
+/// partition key that is too long in some rows.
 fn altered_table(catalog: &dyn CatalogView, section: &Section) -> Option<Arc<TableSchema>> {
     let table = catalog.table_by_id(section.table)?;
     let has_checks = table.constraints.iter().any(|c| !c.assume) || ttl_may_fail(&table);
     let has_more = !has_all_columns(&table, &section.batch);
-    (has_checks || has_more || !keys_of_other_zones(&table).is_empty()).then_some(table)
+    let has_long_keys = || !with_long_keys(&table, &section.batch).is_ok_and(|rows| rows.is_empty());
+    (has_checks || has_more || !keys_of_other_zones(&table).is_empty() || has_long_keys()).then_some(table)
+}
+
+/// The [`long_keys`] of a batch: a user may have made its table with a text or a map of OTLP in the partition key.
+fn with_long_keys(table: &TableSchema, batch: &Batch) -> Result<Vec<(usize, u64)>> {
+    let mut keys = Vec::new();
+    for (def, own) in table.partition_key.iter().filter_map(|id| table.column(*id).zip(batch.column(*id))) {
+        keys.push((to_carrier(&own.array, &def.ty)?, def.ty.clone()));
+    }
+    Ok(long_keys(&keys, batch.rows))
+}
+
+/// Takes those rows out of it.
+fn take_long_keys(table: &TableSchema, batch: &mut Batch) -> Result<Option<Violation>> {
+    let long = with_long_keys(table, batch)?;
+    let Some((_, bytes)) = long.first() else { return Ok(None) };
+    let mut good = BooleanBufferBuilder::new(batch.rows);
+    good.append_n(batch.rows, true);
+    long.iter().for_each(|(row, _)| good.set_bit(*row, false));
+    keep(batch, good.finish())?;
+    let cause = Cause::PartitionKey(too_long(table, *bytes).message);
+    Ok(Some(Violation { table: Arc::clone(&table.name), cause, rows: long.len() as u64 }))
 }
 
 /// The keys that are made of a time with a zone of its own: decoders compute by the server's.
@@ -231,7 +255,8 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
                 BatchCompleter::new(env, &table, &section.batch, |_| true, Storable::of(env, &table).ok()).ok()
             });
             let whole = |batch: &Batch| Completion::of(env, completer.as_ref()?, batch).ok();
-            let (mut completion, mut violated) = (whole(&section.batch), Vec::new());
+            let mut violated = Vec::from_iter(take_long_keys(&table, &mut section.batch)?);
+            let mut completion = whole(&section.batch);
             if completion.is_none()
                 && let Some(failed) = take_failing(env, &table, &mut section.batch)?
             {

@@ -130,7 +130,8 @@ pub(crate) fn order(
 /// Partitions without a part are behind the others, in the order of their first rows.
 fn places(touched: &Touched, parts: &[ShownPart], arrivals: Option<&UInt64Array>) -> Vec<usize> {
     let starts_of = |values: Result<Vec<_>>| {
-        let name = values.and_then(|values| olly_types::partition::text(&values)).ok();
+        // Rows that are about to be stored have no parts, and their names may yet be refused as too long.
+        let name = values.ok().filter(|_| !parts.is_empty()).and_then(|own| olly_types::partition::text(&own).ok());
         let own = parts.iter().enumerate().filter(|(_, p)| name.as_deref() == Some(&*p.rows.partition));
         let mut starts: Vec<(Option<u64>, usize)> = own.map(|(place, p)| (p.rows.arrival, place)).collect();
         starts.sort_unstable();

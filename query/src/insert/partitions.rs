@@ -1,11 +1,14 @@
-//! Which partitions the rows of a block are in.
+//! Which partitions the rows of a block are in, and which rows get none.
+//!
+//! Invariant: only new rows are held to limits; those that are stored are compared and named whatever their keys.
 
 use crate::exec::QueryEnv;
 use crate::expr::metered;
 use crate::expr::metered::value_at;
 use arrow::array::{Array, ArrayRef, AsArray};
-use olly_types::batch::{dictionary_of, value_bytes};
-use olly_types::limits::ROW_BYTES;
+use olly_types::batch::{dictionary_of, spread_bytes_by_row, value_bytes};
+use olly_types::budget::Reservation;
+use olly_types::limits::PARTITION_KEY_BYTES;
 use olly_types::schema::TableSchema;
 use olly_types::text::text_bytes;
 use olly_types::{Code, ColumnId, Error, Result, Type, Value, limits};
@@ -46,7 +49,8 @@ impl Touched {
         Ok(Touched { keys, firsts, of_rows })
     }
 
-    /// Of complete rows that are inserted; 252 where they touch more than `max_partitions_per_insert_block` allows.
+    /// Of complete rows that are inserted; 252 where they touch more than `max_partitions_per_insert_block` allows, 131 where one
+    /// of these would have too long a name.
     pub fn within_limit(
         env: &QueryEnv,
         table: &TableSchema,
@@ -60,6 +64,12 @@ impl Touched {
             let text = format!("Too many partitions for single INSERT block (more than {most})");
             return Err(Error::new(Code::TooManyParts, text));
         }
+        // Few bytes may make a long text, as by the names of an Enum: to tell that takes too long for each row.
+        let longest = touched.firsts.iter().map(|row| name_bytes(&touched.keys, *row)).max().unwrap_or(0);
+        if longest > PARTITION_KEY_BYTES {
+            return Err(too_long(table, longest));
+        }
+        limits::seen::PARTITION_KEY_BYTES.note(longest);
         limits::seen::INSERT_PARTITIONS.note(count);
         Ok(touched)
     }
@@ -88,22 +98,52 @@ impl Touched {
     }
 }
 
-/// Refuses rows whose tuples, arrays and maps in the partition key do not fit into memory once no two rows share a value (241), or make
-/// too long a name (131). A flush needs them so, and cannot refuse: it would end the process, at each start again.
-pub(super) fn check_keys(env: &QueryEnv, table: &TableSchema, columns: &[(ColumnId, ArrayRef)]) -> Result<()> {
-    let mut all = 0;
-    for (id, array) in columns.iter().filter(|(id, _)| table.partition_key.contains(id)) {
-        let Some(column) = table.column(*id).filter(|column| column.ty.base().is_compound()) else { continue };
-        let bytes = text_bytes(array, &column.ty, 0, 0..array.len());
-        let is_long = |row: usize| text_bytes(array, &column.ty, 0, row..row + 1) > ROW_BYTES;
-        if bytes > ROW_BYTES && (0..array.len()).any(is_long) {
-            let text = format!("The name of a partition of {} would have more than {ROW_BYTES} bytes", table.name);
-            return Err(Error::new(Code::TooLargeStringSize, text));
-        }
-        all += bytes;
+/// Refuses rows whose values in the partition key are too long (131), and gives the memory in which its tuples, arrays and maps are
+/// compared, where no two rows share a value (241). A flush needs them so, and cannot refuse: it would end the process, at each start
+/// again.
+pub(super) fn check_keys(
+    env: &QueryEnv,
+    table: &TableSchema,
+    rows: usize,
+    columns: &[(ColumnId, ArrayRef)],
+) -> Result<Reservation> {
+    let own = columns.iter().filter(|(id, _)| table.partition_key.contains(id));
+    let keys: Vec<_> = own.filter_map(|(id, array)| Some((Arc::clone(array), table.column(*id)?.ty.clone()))).collect();
+    if let Some((_, bytes)) = long_keys(&keys, rows).first() {
+        return Err(too_long(table, *bytes));
     }
-    drop(env.memory.reserve(all)?);
-    Ok(())
+    Ok(env.memory.reserve(metered::encoding_bytes(&arrays_of(&keys)))?)
+}
+
+/// The rows whose values in these columns of a partition key are too long both as they are and as a text, each with the bytes of that.
+pub(super) fn long_keys(keys: &[(ArrayRef, Type)], rows: usize) -> Vec<(usize, u64)> {
+    if keys.iter().all(|(array, _)| array.data_type().is_primitive()) {
+        return Vec::new();
+    }
+    let is_long = |(_, bytes): &(usize, u64)| *bytes > PARTITION_KEY_BYTES;
+    let large = spread_bytes_by_row(&arrays_of(keys), rows).into_iter().enumerate().filter(is_long);
+    large.map(|(row, _)| (row, name_bytes(keys, row))).filter(is_long).collect()
+}
+
+/// The error of a row whose values in the partition key have so many bytes.
+pub(super) fn too_long(table: &TableSchema, bytes: u64) -> Error {
+    let text = format!(
+        "A row has about {bytes} bytes in PARTITION BY {:.200} of table {}, over the limit of {PARTITION_KEY_BYTES} bytes. \
+         Partition by a hash of long values instead, as by cityHash64(…) % 16",
+        crate::sql::without_secrets(&table.partition_key_text),
+        table.table_ref()
+    );
+    Error::new(Code::TooLargeStringSize, text)
+}
+
+/// Of the name of a row's partition, about. What stands behind a NULL is no part of it.
+fn name_bytes(keys: &[(ArrayRef, Type)], row: usize) -> u64 {
+    let given = keys.iter().filter(|(array, _)| array.is_valid(row));
+    given.map(|(array, ty)| text_bytes(array.as_ref(), ty, 0, row..row + 1)).sum()
+}
+
+fn arrays_of(keys: &[(ArrayRef, Type)]) -> Vec<ArrayRef> {
+    keys.iter().map(|(array, _)| Arc::clone(array)).collect()
 }
 
 /// A column of the key, or of a dictionary the places of its distinct values.

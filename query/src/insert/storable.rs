@@ -8,6 +8,7 @@ use crate::exec::QueryEnv;
 use crate::expr::{Expr, eval, may_fail, of_ttl};
 use crate::sql::display::format_expr;
 use arrow::array::ArrayRef;
+use olly_types::budget::Reservation;
 use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{ColumnId, Result};
@@ -40,15 +41,16 @@ impl Storable {
         Ok(Storable { table, ttl: Some((terms, env)) })
     }
 
-    /// `columns`: all stored ones.
-    pub fn check(&self, env: &QueryEnv, rows: usize, columns: &[(ColumnId, ArrayRef)]) -> Result<()> {
-        check_keys(env, &self.table, columns)?;
+    /// `columns`: all stored ones. The answer is held while their partitions are told apart.
+    pub fn check(&self, env: &QueryEnv, rows: usize, columns: &[(ColumnId, ArrayRef)]) -> Result<Reservation> {
+        let compared = check_keys(env, &self.table, rows, columns)?;
         super::fold::check_marks(env, &self.table, columns)?;
         if self.ttl.is_none() {
-            return Ok(());
+            return Ok(compared);
         }
         let values_of = |def: &ColumnDef| columns.iter().find(|(id, _)| *id == def.id).map(|(_, a)| Arc::clone(a));
-        self.check_ttl(rows, &self.table.columns.iter().map(values_of).collect::<Vec<_>>())
+        self.check_ttl(rows, &self.table.columns.iter().map(values_of).collect::<Vec<_>>())?;
+        Ok(compared)
     }
 
     /// What [`Storable::check_ttl`] computes.

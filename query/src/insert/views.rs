@@ -490,7 +490,7 @@ fn section_of(
     }
     let completer = Completer::behind(&env, completing, last)?;
     let mut columns = completer.complete(&env, &block.into())?;
-    Storable::of(&env, target)?.check(&env, found, &columns)?;
+    let _compared = Storable::of(&env, target)?.check(&env, found, &columns)?;
     Touched::within_limit(&env, target, found, &columns)?;
     super::arrival::stamp(target, &mut columns, super::arrival::numbers(env.shared.clock.now(), found))?;
     let batch = stored(target, found, &columns)?;

@@ -340,7 +340,7 @@ impl Writer {
         let schema = Arc::clone(&self.completer.schema);
         let given = rows;
         let mut rows = rows;
-        self.storable.check(&self.env, rows, &columns)?;
+        let _compared = self.storable.check(&self.env, rows, &columns)?;
         // Views see the rows as they were given.
         if !self.followers.exist() && super::fold::wanted(&self.env, &schema, &columns)? {
             (columns, rows) = super::fold::folded(&self.env, &schema, columns, rows).await?;
