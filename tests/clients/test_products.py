@@ -379,6 +379,15 @@ def test_keys_of_deep_arrays_are_refused_before_they_are_encoded(small, clause):
     refused(small, keys(370))
 
 
+def test_the_pattern_of_a_merge_table_asks_for_memory_where_its_rows_are_counted(small):
+    small.query(f"CREATE TABLE m (x UInt8) ENGINE = Merge(default, '{'a' * 40_000}')")
+    counted = "SELECT total_rows FROM system.tables WHERE name = 'm'"
+    for sql in (counted, "DROP TABLE IF EMPTY m"):
+        refused(small, sql, max_memory_usage=10_000_000)
+    assert small.query(counted) == "0\n"
+    small.query("DROP TABLE m", max_memory_usage=10_000_000)
+
+
 def test_patterns_of_names_ask_for_memory_and_end_with_their_query(small):
     letters = r"\\pL" * 2000
     for sql in (f"SELECT COLUMNS('{letters}')", f"SELECT * EXCEPT '{letters}' FROM numbers(1)", f"SELECT * FROM merge('{letters}')",

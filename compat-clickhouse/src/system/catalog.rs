@@ -116,7 +116,7 @@ fn tables(system: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let mut out = Vec::new();
     for t in all.iter().filter(|t| !cx.unwanted.contains(&t.table_ref())) {
         let shown = if cx.counts_parts { parts_and_marks(cx, t)? } else { (0, 0) };
-        let mut row = table_row(cx, t, None, shown);
+        let mut row = table_row(cx, t, None, shown)?;
         for others in ties.remove(&t.id).unwrap_or_default() {
             row.push(Value::Array(others.iter().map(|other| s(&other.database)).collect()));
             row.push(Value::Array(others.iter().map(|other| s(&other.name)).collect()));
@@ -125,7 +125,7 @@ fn tables(system: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         out.push(row);
     }
     for rows in cx.session.temporaries() {
-        out.push(table_row(cx, &rows.schema, Some(&rows), (0, 0)));
+        out.push(table_row(cx, &rows.schema, Some(&rows), (0, 0))?);
     }
     for TableRef { database, name } in built_in(system, cx) {
         let engine = match &*database {
@@ -133,7 +133,7 @@ fn tables(system: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             _ => "View".to_string(),
         };
         let schema = TableSchema { database, ..TableSchema::plain(TableId(0), &name, Vec::new()) };
-        let mut row = table_row(cx, &schema, None, (0, 0));
+        let mut row = table_row(cx, &schema, None, (0, 0))?;
         for (name, value) in [
             ("uuid", uuid(0)),
             ("engine", s(&engine)),
@@ -179,29 +179,33 @@ fn totals_of(
     cx: &SystemContext<'_>,
     t: &TableSchema,
     merged: &mut HashMap<olly_types::TableId, Option<Totals>>,
-) -> Option<Totals> {
-    match t.engine {
+) -> Result<Option<Totals>> {
+    Ok(match t.engine {
         Engine::Null => Some((Some(0), 0)),
         Engine::MaterializedView => {
-            let inner = inner_of(&*cx.engine.catalog, t)?;
-            totals_of(cx, &inner, merged)
+            let Some(inner) = inner_of(&*cx.engine.catalog, t) else { return Ok(None) };
+            totals_of(cx, &inner, merged)?
         }
         // All that it was given is in its table, and it takes no room itself.
         Engine::Buffer if merged.insert(t.id, None).is_none() => {
-            let target = t.view.as_ref()?.target.as_ref()?;
-            let totals = totals_of(cx, &*cx.engine.catalog.table(&target.database, &target.name)?, merged);
+            let target = t.view.as_ref().and_then(|view| view.target.as_ref());
+            let Some(target) = target.and_then(|to| cx.engine.catalog.table(&to.database, &to.name)) else {
+                return Ok(None);
+            };
+            let totals = totals_of(cx, &target, merged)?;
             merged.remove(&t.id);
             totals.map(|(rows, _)| (rows.or(Some(0)), 0))
         }
         Engine::Merge => {
             if let Some(known) = merged.get(&t.id) {
-                return *known;
+                return Ok(*known);
             }
             // One that leads back to itself has none.
             merged.insert(t.id, None);
             let mut sum: Totals = (Some(0), 0);
-            for table in tables_of_merge(&*cx.engine.catalog, t)? {
-                let (rows, bytes) = totals_of(cx, &table, merged)?;
+            let Some(tables) = tables_of_merge(&*cx.engine.catalog, t, cx.context)? else { return Ok(None) };
+            for table in tables {
+                let Some((rows, bytes)) = totals_of(cx, &table, merged)? else { return Ok(None) };
                 sum = (sum.0.zip(rows).map(|(sum, rows)| sum.saturating_add(rows)), sum.1.saturating_add(bytes));
             }
             merged.insert(t.id, Some(sum));
@@ -213,7 +217,7 @@ fn totals_of(
             totals.map(|(rows, bytes)| (known_rows(t, rows), bytes))
         }
         _ => None,
-    }
+    })
 }
 
 /// ClickHouse's TinyLog knows only that it has none.
@@ -227,7 +231,7 @@ fn table_row(
     t: &TableSchema,
     rows: Option<&TableRows>,
     (parts, marks): (u64, u64),
-) -> Vec<Value> {
+) -> Result<Vec<Value>> {
     let list = |all: Vec<Value>| Value::Array(all.into());
     let count = |n: Option<u64>| n.map_or(Value::Null, Value::UInt);
     // The rows of a temporary table are in memory, whatever its engine.
@@ -238,7 +242,7 @@ fn table_row(
         Some(r) => {
             Some((known_rows(t, r.rows as u64), r.columns.iter().map(|(_, a)| olly_types::batch::value_bytes(a)).sum()))
         }
-        None => totals_of(cx, t, &mut HashMap::new()),
+        None => totals_of(cx, t, &mut HashMap::new())?,
     };
     let views = if rows.is_some() { Vec::new() } else { cx.engine.catalog.views_of(&t.database, &t.name) };
     let mut kinds: Vec<String> = t.indexes.iter().map(|i| i.family()).collect();
@@ -249,7 +253,7 @@ fn table_row(
     let query =
         view.filter(|_| matches!(t.engine, Engine::View | Engine::MaterializedView)).map_or("", |v| v.query.as_str());
     let (sorting_key, primary_key) = olly_query::ddl::shown_keys(t);
-    vec![
+    Ok(vec![
         s(&t.database),
         s(&t.name),
         uuid(t.uuid),
@@ -283,7 +287,7 @@ fn table_row(
         flag(own_data),
         s(target.map_or("", |t| &*t.database)),
         s(target.map_or("", |t| &*t.name)),
-    ]
+    ])
 }
 
 /// Replicated tables: those of one path are each other's replicas.

@@ -13,6 +13,7 @@ use crate::insert::nested_of_name;
 use crate::plan::{Bound, Col, Plan};
 use crate::sql::ast::{self, ExprKind, TableName};
 use crate::typing::common_type;
+use olly_types::error::tried;
 use olly_types::port::CatalogView;
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -340,7 +341,7 @@ impl Binder<'_> {
 
     /// The tables that a call of `merge` reads.
     pub(super) fn merged_tables(&self, f: &ast::FunctionCall) -> Result<Vec<Arc<TableSchema>>> {
-        let wanted = Wanted::of(f, &self.env.database, Some(&self.env.context), |e| self.text(f, e))?;
+        let wanted = Wanted::of(f, &self.env.database, &self.env.context, |e| self.text(f, e))?;
         self.with_system(&wanted, wanted.among(&*self.env.shared.catalog, None)?)
     }
 
@@ -361,7 +362,7 @@ impl Binder<'_> {
         alias: Option<String>,
         of: Option<&TableSchema>,
     ) -> Result<(Plan, Source)> {
-        let wanted = Wanted::of(f, &self.env.database, Some(&self.env.context), |e| self.text(f, e))?;
+        let wanted = Wanted::of(f, &self.env.database, &self.env.context, |e| self.text(f, e))?;
         let listed = wanted.among(&*self.env.shared.catalog, of)?;
         let tables =
             self.with_system(&wanted, listed.into_iter().filter_map(|table| self.held_table(table)).collect())?;
@@ -454,7 +455,7 @@ impl<'c> Wanted<'c> {
     fn of(
         f: &ast::FunctionCall,
         current: &str,
-        context: Option<&'c EvalContext>,
+        context: &'c EvalContext,
         text: impl Fn(&ast::Expr) -> Result<String>,
     ) -> Result<Wanted<'c>> {
         let (database, tables) = match f.args.as_slice() {
@@ -504,14 +505,21 @@ fn call_of(table: &TableSchema) -> Result<Box<ast::FunctionCall>> {
 }
 
 /// The tables that one of engine Merge reads now; None where its arguments are no texts, or name a database that is not there.
-pub fn tables_of_merge(catalog: &dyn CatalogView, merge: &TableSchema) -> Option<Vec<Arc<TableSchema>>> {
-    let f = call_of(merge).ok()?;
+///
+/// # Errors
+/// Where the query of `context` has no memory for its patterns, or must end.
+pub fn tables_of_merge(
+    catalog: &dyn CatalogView,
+    merge: &TableSchema,
+    context: &EvalContext,
+) -> Result<Option<Vec<Arc<TableSchema>>>> {
+    let Ok(f) = call_of(merge) else { return Ok(None) };
     let text = |e: &ast::Expr| match &e.kind {
         ExprKind::Literal(ast::Literal::String(text)) => Ok(String::from_utf8_lossy(text).into_owned()),
         _ => Err(arguments(&f, "texts")),
     };
-    let wanted = Wanted::of(&f, &merge.database, None, text).ok()?;
-    (!wanted.lacks_database(catalog)).then(|| wanted.among(catalog, Some(merge)))?.ok()
+    let wanted = tried(Wanted::of(&f, &merge.database, context, text))?;
+    wanted.filter(|own| !own.lacks_database(catalog)).map(|own| own.among(catalog, Some(merge))).transpose()
 }
 
 /// The virtual columns that tell which of several tables a row is of, and how much of that is read.

@@ -70,7 +70,7 @@ impl<'a> Binder<'a> {
                 ast::ColumnsPattern::Regex(re) => {
                     // What finds no column adds no node, so nobody else would look.
                     self.env.cancel.check()?;
-                    let re = NamePattern::new(re, Some(&self.env.context))?;
+                    let re = NamePattern::new(re, &self.env.context)?;
                     self.picked_columns(&m.qualifier, &|name| re.finds(name), s)?
                 }
                 ast::ColumnsPattern::List(list) if m.qualifier.is_empty() => self.listed_columns(list, s)?,
@@ -444,9 +444,7 @@ pub(super) fn excepted<'n>(
     for (at, transformer) in transformers.iter().enumerate() {
         let (names, pattern) = match transformer {
             ast::Transformer::Except { columns, .. } => (&columns[..], None),
-            ast::Transformer::ExceptRegex { pattern } => {
-                (&[][..], Some(NamePattern::new(pattern, Some(&env.context))?))
-            }
+            ast::Transformer::ExceptRegex { pattern } => (&[][..], Some(NamePattern::new(pattern, &env.context)?)),
             ast::Transformer::Replace { .. } => continue,
             ast::Transformer::ApplyFunction { .. } | ast::Transformer::ApplyLambda(..) => break,
         };

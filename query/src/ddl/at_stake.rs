@@ -128,7 +128,9 @@ fn is_filled(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<bool> {
         }
         match own.engine {
             Engine::Null => {}
-            Engine::Merge => open.extend(crate::bind::tables_of_merge(catalog, &own).unwrap_or_default()),
+            Engine::Merge => {
+                open.extend(crate::bind::tables_of_merge(catalog, &own, &env.context)?.unwrap_or_default())
+            }
             Engine::Buffer => {
                 let target = own.view.as_ref().and_then(|v| v.target.as_ref());
                 open.extend(target.and_then(|t| catalog.table(&t.database, &t.name)));

@@ -249,7 +249,7 @@ pub(super) fn check_idle_arguments(env: &Arc<QueryEnv>, c: &ast::CreateTable, ta
 /// A regular expression of a Merge table, as far as it is written out.
 fn pattern(env: &QueryEnv, e: &ast::Expr) -> Result<()> {
     match &e.kind {
-        ast::ExprKind::Literal(ast::Literal::String(text)) => NamePattern::new(text, Some(&env.context)).map(drop),
+        ast::ExprKind::Literal(ast::Literal::String(text)) => NamePattern::new(text, &env.context).map(drop),
         ast::ExprKind::Literal(_) => Err(Error::new(Code::BadArguments, "A regular expression must be a text")),
         _ => Ok(()),
     }

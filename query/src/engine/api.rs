@@ -431,6 +431,8 @@ pub struct SystemContext<'a> {
     pub engine: &'a crate::engine::Shared,
     pub query_id: &'a str,
     pub cancel: &'a CancelToken,
+    /// For the patterns of Merge tables, which take the query's memory.
+    pub context: &'a crate::func::EvalContext,
     /// Tables about which the query keeps no row: those need not be made.
     pub unwanted: &'a BTreeSet<TableRef>,
     /// Whether it uses the numbers of parts and marks in `system.tables`, which take a look at rows.

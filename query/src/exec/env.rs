@@ -259,6 +259,7 @@ impl QueryEnv {
             engine: shared,
             query_id: &self.context.query_id,
             cancel,
+            context: &self.context,
             unwanted: &NONE,
             counts_parts: true,
             is_stored: false,

@@ -9,24 +9,24 @@ use olly_types::Result;
 
 pub(crate) struct NamePattern<'c> {
     regex: Regex,
-    context: Option<&'c EvalContext>,
+    context: &'c EvalContext,
 }
 
 impl<'c> NamePattern<'c> {
-    /// `context`: of the query that has written it; None for one of the catalog that is read beside any.
+    /// `context`: of the query that needs it.
     ///
     /// # Errors
     /// 427 for what is no pattern, and those of [`meter::room`].
-    pub(crate) fn new(pattern: &[u8], context: Option<&'c EvalContext>) -> Result<NamePattern<'c>> {
+    pub(crate) fn new(pattern: &[u8], context: &'c EvalContext) -> Result<NamePattern<'c>> {
         let text = String::from_utf8_lossy(pattern);
-        let _metered = context.map(meter::enter);
+        let _metered = meter::enter(context);
         let regex = super::search::built(&text, super::re2::without_groups(&text), Reading::default())?;
         Ok(NamePattern { regex, context })
     }
 
     /// Whether it is found in a name.
     pub(crate) fn finds(&self, name: &str) -> Result<bool> {
-        let _metered = self.context.map(meter::enter);
+        let _metered = meter::enter(self.context);
         self.regex.is_match(name.as_bytes())
     }
 }

@@ -110,7 +110,7 @@ fn matched(schema: &TableSchema, e: &ast::Expr, context: &EvalContext) -> Result
         _ => target_columns(schema, &InsertColumns::All, context)?.into_iter().map(|(name, _)| name).collect(),
     };
     if let Some(ast::ColumnsPattern::Regex(pattern)) = pattern {
-        let pattern = NamePattern::new(pattern, Some(context))?;
+        let pattern = NamePattern::new(pattern, context)?;
         names = those_that(names, |name| pattern.finds(name))?;
     }
     for transformer in transformers {
@@ -123,7 +123,7 @@ fn matched(schema: &TableSchema, e: &ast::Expr, context: &EvalContext) -> Result
                 names.retain(|name| columns.iter().all(|c| c.value != *name));
             }
             ast::Transformer::ExceptRegex { pattern } => {
-                let pattern = NamePattern::new(pattern, Some(context))?;
+                let pattern = NamePattern::new(pattern, context)?;
                 names = those_that(names, |name| Ok(!pattern.finds(name)?))?;
             }
             _ => return Err(Error::unsupported("a transformer other than EXCEPT in INSERT's columns")),
