@@ -175,6 +175,18 @@ def test_rows_with_too_long_a_partition_key_are_refused_alone(own, service):
     assert server.query("SELECT left(Body, 1) AS first FROM otel_logs ORDER BY first").split() == ["a", "b", "c"]
 
 
+def test_a_resource_that_is_too_long_for_a_partition_key_is_refused_with_its_rows(own, service):
+    server = own().start()
+    made = server.query("SHOW CREATE TABLE otel_logs FORMAT TSVRaw")
+    server.query(made.replace("CREATE", "CREATE OR REPLACE", 1).replace("PARTITION BY toDate(Timestamp)", "PARTITION BY (toDate(Timestamp), ResourceAttributes)"))
+    request = logs(service, *[time.time_ns()] * 3)
+    request.resource_logs.append(logs(service, *[time.time_ns()] * 2).resource_logs[0])
+    request.resource_logs[0].resource.attributes.add(key="long").value.string_value = "x" * 5000
+    status, _, answer = post(server, "logs", request.SerializeToString())
+    assert status == 200 and b"3 rejected: the partition key is too long" in answer, answer
+    assert server.query("SELECT count() FROM otel_logs") == "2\n"
+
+
 def test_no_alter_takes_a_column_from_under_a_view(own, service):
     server = own().start()
     for sql in ("ALTER TABLE otel_logs ADD COLUMN method String MATERIALIZED LogAttributes['method']", "CREATE TABLE teams (team String) ENGINE = Memory",

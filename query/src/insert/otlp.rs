@@ -6,7 +6,7 @@
 use super::arrival;
 use super::complete::{BatchCompleter, Completer};
 use super::halves::{Sifted, sifted};
-use super::partitions::{long_keys, too_long};
+use super::partitions::{check_name, name_bytes_by_row};
 use super::sections::weigh;
 use super::storable::Storable;
 use super::views::{Followers, Trials, are_followed, has_all_columns, with_rows_of_views};
@@ -16,10 +16,10 @@ use crate::engine::execute::server_env;
 use crate::engine::{Block, Engine};
 use crate::exec::{Ending, QueryEnv};
 use crate::sql::display::format_expr;
-use arrow::array::{BooleanArray, BooleanBufferBuilder};
+use arrow::array::BooleanArray;
 use arrow::buffer::BooleanBuffer;
 use async_trait::async_trait;
-use olly_types::batch::{Batch, to_carrier};
+use olly_types::batch::Batch;
 use olly_types::budget::Reservation;
 use olly_types::command::Section;
 use olly_types::port::{CatalogView, Cause, Completed, Derive, InsertPipeline, Violation, WriteBlock};
@@ -194,29 +194,21 @@ fn altered_table(catalog: &dyn CatalogView, section: &Section) -> Option<Arc<Tab
     let table = catalog.table_by_id(section.table)?;
     let has_checks = table.constraints.iter().any(|c| !c.assume) || ttl_may_fail(&table);
     let has_more = !has_all_columns(&table, &section.batch);
-    let has_long_keys = || !with_long_keys(&table, &section.batch).is_ok_and(|rows| rows.is_empty());
+    let has_long_keys = || {
+        let sizes = name_bytes_by_row(&table, &section.batch);
+        sizes.and_then(|sizes| check_name(&table, sizes.into_iter().max().unwrap_or(0))).is_err()
+    };
     (has_checks || has_more || !keys_of_other_zones(&table).is_empty() || has_long_keys()).then_some(table)
 }
 
-/// The [`long_keys`] of a batch: a user may have made its table with a text or a map of OTLP in the partition key.
-fn with_long_keys(table: &TableSchema, batch: &Batch) -> Result<Vec<(usize, u64)>> {
-    let mut keys = Vec::new();
-    for (def, own) in table.partition_key.iter().filter_map(|id| table.column(*id).zip(batch.column(*id))) {
-        keys.push((to_carrier(&own.array, &def.ty)?, def.ty.clone()));
-    }
-    Ok(long_keys(&keys, batch.rows))
-}
-
-/// Takes those rows out of it.
+/// Takes the rows out of a batch whose partition key is too long: a user may have made its table with a text or a map of OTLP there.
 fn take_long_keys(table: &TableSchema, batch: &mut Batch) -> Result<Option<Violation>> {
-    let long = with_long_keys(table, batch)?;
-    let Some((_, bytes)) = long.first() else { return Ok(None) };
-    let mut good = BooleanBufferBuilder::new(batch.rows);
-    good.append_n(batch.rows, true);
-    long.iter().for_each(|(row, _)| good.set_bit(*row, false));
-    keep(batch, good.finish())?;
-    let cause = Cause::PartitionKey(too_long(table, *bytes).message);
-    Ok(Some(Violation { table: Arc::clone(&table.name), cause, rows: long.len() as u64 }))
+    let sizes = name_bytes_by_row(table, batch)?;
+    let Some(first) = sizes.iter().find_map(|bytes| check_name(table, *bytes).err()) else { return Ok(None) };
+    let good = BooleanBuffer::from_iter(sizes.iter().map(|bytes| *bytes <= limits::PARTITION_KEY_BYTES));
+    let rows = (good.len() - good.count_set_bits()) as u64;
+    keep(batch, good)?;
+    Ok(Some(Violation { table: Arc::clone(&table.name), cause: Cause::PartitionKey(first.message), rows }))
 }
 
 /// The keys that are made of a time with a zone of its own: decoders compute by the server's.

@@ -6,7 +6,8 @@ use crate::exec::QueryEnv;
 use crate::expr::metered;
 use crate::expr::metered::value_at;
 use arrow::array::{Array, ArrayRef, AsArray};
-use olly_types::batch::{dictionary_of, spread_bytes_by_row, value_bytes};
+use arrow::datatypes::UInt32Type;
+use olly_types::batch::{Batch, dictionary_of, is_interned, spread_bytes_by_row, to_carrier, value_bytes};
 use olly_types::budget::Reservation;
 use olly_types::limits::PARTITION_KEY_BYTES;
 use olly_types::schema::TableSchema;
@@ -66,10 +67,7 @@ impl Touched {
         }
         // Few bytes may make a long text, as by the names of an Enum: to tell that takes too long for each row.
         let longest = touched.firsts.iter().map(|row| name_bytes(&touched.keys, *row)).max().unwrap_or(0);
-        if longest > PARTITION_KEY_BYTES {
-            return Err(too_long(table, longest));
-        }
-        limits::seen::PARTITION_KEY_BYTES.note(longest);
+        check_name(table, longest)?;
         limits::seen::INSERT_PARTITIONS.note(count);
         Ok(touched)
     }
@@ -109,31 +107,28 @@ pub(super) fn check_keys(
 ) -> Result<Reservation> {
     let own = columns.iter().filter(|(id, _)| table.partition_key.contains(id));
     let keys: Vec<_> = own.filter_map(|(id, array)| Some((Arc::clone(array), table.column(*id)?.ty.clone()))).collect();
-    if let Some((_, bytes)) = long_keys(&keys, rows).first() {
-        return Err(too_long(table, *bytes));
+    let arrays: Vec<_> = keys.iter().map(|(array, _)| Arc::clone(array)).collect();
+    if !arrays.iter().all(|array| array.data_type().is_primitive()) {
+        let sizes = spread_bytes_by_row(&arrays, rows).into_iter().enumerate();
+        let mut large = sizes.filter(|(_, bytes)| *bytes > PARTITION_KEY_BYTES);
+        large.try_for_each(|(row, _)| check_name(table, name_bytes(&keys, row)))?;
     }
-    Ok(env.memory.reserve(metered::encoding_bytes(&arrays_of(&keys)))?)
+    Ok(env.memory.reserve(metered::encoding_bytes(&arrays))?)
 }
 
-/// The rows whose values in these columns of a partition key are too long both as they are and as a text, each with the bytes of that.
-pub(super) fn long_keys(keys: &[(ArrayRef, Type)], rows: usize) -> Vec<(usize, u64)> {
-    if keys.iter().all(|(array, _)| array.data_type().is_primitive()) {
-        return Vec::new();
+/// Refuses (131) a new row whose values in the partition key have too many bytes as a text.
+pub(super) fn check_name(table: &TableSchema, bytes: u64) -> Result<()> {
+    if bytes <= PARTITION_KEY_BYTES {
+        limits::seen::PARTITION_KEY_BYTES.note(bytes);
+        return Ok(());
     }
-    let is_long = |(_, bytes): &(usize, u64)| *bytes > PARTITION_KEY_BYTES;
-    let large = spread_bytes_by_row(&arrays_of(keys), rows).into_iter().enumerate().filter(is_long);
-    large.map(|(row, _)| (row, name_bytes(keys, row))).filter(is_long).collect()
-}
-
-/// The error of a row whose values in the partition key have so many bytes.
-pub(super) fn too_long(table: &TableSchema, bytes: u64) -> Error {
     let text = format!(
         "A row has about {bytes} bytes in PARTITION BY {:.200} of table {}, over the limit of {PARTITION_KEY_BYTES} bytes. \
          Partition by a hash of long values instead, as by cityHash64(…) % 16",
         crate::sql::without_secrets(&table.partition_key_text),
         table.table_ref()
     );
-    Error::new(Code::TooLargeStringSize, text)
+    Err(Error::new(Code::TooLargeStringSize, text))
 }
 
 /// Of the name of a row's partition, about. What stands behind a NULL is no part of it.
@@ -142,8 +137,25 @@ fn name_bytes(keys: &[(ArrayRef, Type)], row: usize) -> u64 {
     given.map(|(array, ty)| text_bytes(array.as_ref(), ty, 0, row..row + 1)).sum()
 }
 
-fn arrays_of(keys: &[(ArrayRef, Type)]) -> Vec<ArrayRef> {
-    keys.iter().map(|(array, _)| Arc::clone(array)).collect()
+/// The same for all rows of a stored batch, or for none where the key has only numbers and times.
+pub(super) fn name_bytes_by_row(table: &TableSchema, batch: &Batch) -> Result<Vec<u64>> {
+    let keys = table.partition_key.iter().filter_map(|id| table.column(*id).zip(batch.column(*id)));
+    if keys.clone().all(|(_, own)| own.array.data_type().is_primitive()) {
+        return Ok(Vec::new());
+    }
+    let mut sums = vec![0; batch.rows];
+    for (def, own) in keys {
+        // A map that all rows of a resource share is not made for each of them.
+        let shared = own.array.as_dictionary_opt::<UInt32Type>().filter(|_| is_interned(&own.array, &def.ty));
+        let values = to_carrier(shared.map_or(&own.array, |shared| shared.values()), &def.ty)?;
+        let key = [(Arc::clone(&values), def.ty.clone())];
+        let sizes: Vec<u64> = (0..values.len()).map(|at| name_bytes(&key, at)).collect();
+        for (row, sum) in sums.iter_mut().enumerate() {
+            let at = shared.map_or(Some(row), |shared| shared.key(row));
+            *sum += at.and_then(|at| sizes.get(at)).copied().unwrap_or(0);
+        }
+    }
+    Ok(sums)
 }
 
 /// A column of the key, or of a dictionary the places of its distinct values.
@@ -151,7 +163,7 @@ fn comparable(array: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
     let Type::LowCardinality(inner) = ty else { return Ok(Arc::clone(array)) };
     let distinct = dictionary_of(array, inner)?;
     let dictionary = distinct
-        .as_dictionary_opt::<arrow::datatypes::UInt32Type>()
+        .as_dictionary_opt::<UInt32Type>()
         .ok_or_else(|| Error::new(Code::LogicalError, "a LowCardinality column has no dictionary"))?;
     let values = dictionary.values();
     if (0..values.len()).any(|i| value_bytes(&values.slice(i, 1)) > VALUE_BYTES) {
