@@ -134,8 +134,12 @@ impl<'a> Binder<'a> {
                         let (name, here) = (&name.name.value, self.settings.replace(Rc::clone(&cte.settings)));
                         let alias = alias.or_else(|| Some(name.clone()));
                         let inside = outer.inside(name);
+                        let query = || match cte.materialized {
+                            true => self.materialized(cte.query, &inside),
+                            false => self.query(cte.query, &inside),
+                        };
                         let bound = match self.to_run(true, || self.recursive(name, cte, &inside, alias.clone())) {
-                            Ok(None) => self.query(cte.query, &inside).and_then(|bound| {
+                            Ok(None) => query().and_then(|bound| {
                                 let (plan, mut source) = subquery_source(bound, alias);
                                 rename(&mut source, cte.columns)?;
                                 Ok((plan, source))
@@ -145,7 +149,7 @@ impl<'a> Binder<'a> {
                         };
                         self.settings.replace(here);
                         let (plan, source) = bound?;
-                        // Each reader asks it anew.
+                        // Each reader would draw anew. In ClickHouse scalar subqueries and views do, and others do not.
                         if cte.materialized && plan.may_vary() {
                             return Err(Error::unsupported("a MATERIALIZED query of WITH with random functions"));
                         }

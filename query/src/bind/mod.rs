@@ -94,7 +94,7 @@ use crate::engine::Settings;
 use crate::exec::QueryEnv;
 use crate::exec::totals::TotalsBelow;
 use crate::expr::{Expr, KeyedRows};
-use crate::plan::{Bound, ColId, Scan};
+use crate::plan::{Bound, ColId, Made, Scan};
 use crate::sql::ast;
 use clause::Clause;
 use olly_types::{Code, ColumnId, Error, Result, Type};
@@ -157,6 +157,8 @@ pub struct Binder<'a> {
     sets: RefCell<Vec<crate::expr::SharedSet>>,
     /// Values of the scalar subqueries that were asked, by what these mean (see `subquery.rs`).
     scalars: RefCell<HashMap<u128, Expr>>,
+    /// Rows of the queries of `WITH … AS MATERIALIZED`, likewise (see [`Binder::materialized`]).
+    cte_rows: RefCell<HashMap<u128, Arc<Made>>>,
     /// What those in the arguments of the table function that is bound have given: they see the WITH around it.
     of_arguments: RefCell<HashMap<*const ast::Query, Result<Expr>>>,
     /// Columns of subqueries that hold a large number that is written out, each with the signed type that it may have.
@@ -239,6 +241,7 @@ impl<'a> Binder<'a> {
             given: RefCell::default(),
             sets: RefCell::default(),
             scalars: RefCell::default(),
+            cte_rows: RefCell::default(),
             of_arguments: RefCell::default(),
             signed: RefCell::default(),
             shown: RefCell::default(),

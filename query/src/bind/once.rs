@@ -4,12 +4,16 @@
 //! Invariant: such rows are held of the query's memory.
 
 use super::dependent::reads;
-use super::{Binder, marks};
+use super::join::extended;
+use super::{Binder, Outer, constant_columns, marks};
 use crate::exec::limits::Counted;
 use crate::plan::{AggCall, Bound, Col, ColId, Join, Made, Output, Plan};
+use crate::sql::ast;
+use crate::sql::walk::first_select;
 use olly_types::Result;
 use olly_types::batch::value_bytes;
 use std::collections::BTreeSet;
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// Whether a plan gives the same rows each time, in whatever order its threads bring them.
@@ -58,6 +62,46 @@ impl Binder<'_> {
             Ok(true)
         })?;
         Ok(Some(made))
+    }
+
+    /// Binds the query of `WITH … AS MATERIALIZED` for one of its readers, which all get the same rows. In a view it is a plain CTE, as
+    /// in ClickHouse.
+    pub(super) fn materialized(&self, query: &ast::Query, outer: &Rc<Outer<'_>>) -> Result<Bound> {
+        let asked = self.aliases_asked.get();
+        let bound = self.query(query, outer)?;
+        let is_stored = first_select(query).from.as_ref().is_some_and(|from| from.is_stored);
+        if is_stored || self.describes.get() || bound.plan.may_vary() || is_repeatable(&bound.plan) {
+            return Ok(bound);
+        }
+        // A reader in a subquery has more aliases around it, which count only if they were looked for.
+        let mut seen = Outer::clone(outer);
+        if self.aliases_asked.get() == asked {
+            seen.aliases.retain(|name, _| outer.with.contains_key(name));
+        }
+        let Some(meaning) = self.meaning_beside(query, &seen, &[]) else { return Ok(bound) };
+        // Constants stay so: functions may ask for that.
+        let (literals, mut ids) = (constant_columns::of(&bound.plan), BTreeSet::new());
+        let (mut columns, mut constants) = (Vec::new(), Vec::new());
+        for output in bound.columns.iter().filter(|output| ids.insert(output.id)) {
+            let column = Col { id: output.id, ty: output.ty.clone() };
+            match literals.get(&output.id) {
+                Some(value) => constants.push((column, value.clone())),
+                None => columns.push(column),
+            }
+        }
+        let known = self.cte_rows.borrow().get(&meaning).cloned();
+        let rows = match known {
+            Some(rows) => rows,
+            // Its text does not tell what it has of a query around.
+            None if !self.around.borrow().is_empty() => return Ok(bound),
+            None => {
+                let Some(rows) = self.made_now(&bound.plan, &columns)?.map(Arc::new) else { return Ok(bound) };
+                self.cte_rows.borrow_mut().insert(meaning, Arc::clone(&rows));
+                rows
+            }
+        };
+        let plan = Plan::Batches { columns, rows, counted: Counted::Nothing };
+        Ok(Bound { plan: extended(plan, constants), ..bound })
     }
 
     /// Whether a plan reads columns of a query around the one that is being bound.
