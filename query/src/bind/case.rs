@@ -27,6 +27,9 @@ impl Binder<'_> {
         if s.is_untaken {
             super::untaken::replace_texts("caseWithExpression", &mut args);
         }
+        if let Some((value, rest)) = args.split_first().filter(|_| !f.form.is_stored()) {
+            rest.as_chunks::<2>().0.iter().try_for_each(|[when, _]| self.has_settings_of_when(value, when))?;
+        }
         let lookup = if f.form.is_stored() { None } else { types_of_lookup(&args) };
         let found = super::literal::or_signed(self, f, args, s, |args| self.case_of(args))?;
         // Arrays, tuples and maps as results are chosen by comparisons.

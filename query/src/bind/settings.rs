@@ -103,6 +103,9 @@ fn of_texts(function: &str, args: &[Expr]) -> &'static [&'static [&'static str]]
         "arrayStringConcat" | "concat" | "concatWithSeparator" | "format" | "toJSONString" | "toString" if writes() => {
             return &[OF_WRITING];
         }
+        _ if function == "nullIf" || super::compare::NAMES.contains(&function) => {
+            return if matches!(args, [a, b] if reads_compared_time(a, b)) { &[OF_TIMES] } else { &[] };
+        }
         _ if (function.starts_with("toDateTime") || function == "toUnixTimestamp") && reads() => return &[OF_TIMES],
         _ => {}
     }
@@ -118,6 +121,18 @@ fn of_texts(function: &str, args: &[Expr]) -> &'static [&'static [&'static str]]
         true if writes() => &[OF_WRITING],
         _ => &[],
     }
+}
+
+/// Whether a comparison of these may read a time in another notation than the one that all modes read alike.
+fn reads_compared_time(a: &Expr, b: &Expr) -> bool {
+    const BASIC: &[u8] = b"0000-00-00 00:00:00.000000000";
+    let fits = |(own, shape): (&u8, &u8)| own == shape || *shape == b'0' && own.is_ascii_digit();
+    let is_basic = |text: &[u8]| matches!(text.len(), 10 | 19 | 21..=29) && text.iter().zip(BASIC).all(fits);
+    [(a, b), (b, a)].into_iter().any(|(time, text)| {
+        time.ty.is_or_holds(|ty| matches!(ty.base(), Type::DateTime(_) | Type::DateTime64(..)))
+            && text.ty.is_or_holds(|ty| ty.base().is_string())
+            && !text.as_literal().and_then(Value::as_bytes).is_some_and(is_basic)
+    })
 }
 
 /// The settings `offset` and `limit` of a query.
@@ -233,6 +248,11 @@ impl Binder<'_> {
     /// The same for the settings by which texts are read and written. Stored definitions are spared: earlier builds took them.
     pub(super) fn has_settings_of_texts(&self, function: &str, args: &[Expr]) -> Result<()> {
         of_texts(function, args).iter().try_for_each(|names| self.as_of_statement(&self.settings(), names))
+    }
+
+    /// The same for the value of a CASE and what a WHEN compares it with.
+    pub(super) fn has_settings_of_when(&self, value: &Expr, when: &Expr) -> Result<()> {
+        if reads_compared_time(value, when) { self.as_of_statement(&self.settings(), OF_TIMES) } else { Ok(()) }
     }
 
     /// The settings inside of a query, and what they cut of its rows. `last`: its SETTINGS are those of a UNION, which cuts the rows.
