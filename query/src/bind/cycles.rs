@@ -6,16 +6,17 @@
 
 use super::{Binder, Scope};
 use crate::sql::ast;
-use crate::sql::walk::for_each_child;
+use crate::sql::walk::{clauses, for_each_child};
 use olly_types::{Error, Result};
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::rc::Rc;
 
 impl Binder<'_> {
     /// Binds the list ahead of all other clauses if some aliases need each other.
     ///
     /// # Errors
-    /// 48 where the list has an arrayJoin: their order is another one.
+    /// 48 where the list has an arrayJoin: their order is another one. So it is for a lambda that names several of them, where
+    /// ClickHouse settles them once more, in its own way.
     pub(super) fn settle_aliases<'q>(&self, sel: &'q ast::Select, s: &mut Scope<'q>) -> Result<()> {
         let is_column =
             |name: &str| s.sources.iter().flat_map(|t| &t.columns).filter(|c| *c.name == *name).count() == 1;
@@ -24,6 +25,14 @@ impl Binder<'_> {
         let cycle = name_each_other(&names.collect::<Vec<_>>(), &s.aliases);
         if cycle.is_empty() {
             return Ok(());
+        }
+        let places: HashMap<&str, usize> = cycle.iter().enumerate().map(|(i, name)| (name.as_str(), i)).collect();
+        let has_lambda = |e: &ast::Expr| has_lambda_of_several(e, &places, &mut Vec::new(), &mut BTreeSet::new());
+        if !s.is_stored && sel.projection.iter().chain(clauses(sel)).chain(s.aliases.values().copied()).any(has_lambda)
+        {
+            let all = cycle.join(", ");
+            let what = format!("a lambda with several aliases that name each other ({all}; call none as a column)");
+            return Err(Error::unsupported(what));
         }
         s.cyclic = true;
         for e in &sel.projection {
@@ -79,6 +88,27 @@ fn name_each_other(names: &[&str], aliases: &HashMap<String, &ast::Expr>) -> Vec
     let mut left: Vec<String> = names.iter().zip(&open).filter(|(_, n)| **n > 0).map(|(n, _)| n.to_string()).collect();
     left.sort_unstable();
     left
+}
+
+/// Whether a lambda in `e` names several of these aliases. `hidden`: those that parameters of the lambdas around it hide; `found`: those
+/// that the nearest of these names.
+fn has_lambda_of_several(
+    e: &ast::Expr,
+    places: &HashMap<&str, usize>,
+    hidden: &mut Vec<usize>,
+    found: &mut BTreeSet<usize>,
+) -> bool {
+    if let ast::ExprKind::Lambda(l) = &e.kind {
+        let (around, mut own) = (hidden.len(), BTreeSet::new());
+        hidden.extend(l.params.iter().filter_map(|p| places.get(p.value.as_str())));
+        let is_inside = has_lambda_of_several(&l.body, places, hidden, &mut own);
+        hidden.truncate(around);
+        return is_inside || own.len() > 1;
+    }
+    found.extend(named(e, places).copied().filter(|place| !hidden.contains(place)));
+    let mut is_inside = false;
+    for_each_child(e, &mut |child| is_inside = is_inside || has_lambda_of_several(child, places, hidden, found));
+    is_inside
 }
 
 /// The alias that an identifier names; of `a.b.c` it may be `a.b`.
