@@ -6,6 +6,7 @@
 
 use super::{Binder, Cte, Outer, Source, SourceColumn, Target};
 use crate::exec::limits::Counted;
+use crate::expr::Expr;
 use crate::plan::{Bound, Col, Made, Output, Plan};
 use crate::sql::ast;
 use crate::sql::walk::{first_select, for_each_child};
@@ -97,6 +98,11 @@ impl Binder<'_> {
                     format!("Recursive CTE '{name}' cannot be correlated"),
                 ));
             }
+            // Each step is a plan of its own, with its own count.
+            if again.iter().copied().any(is_new) && made.plan.any_expr(&mut counts_rows) {
+                let what = format!("rowNumberInAllBlocks in a step of the recursive CTE {name} (number its result)");
+                return Err(Error::unsupported(what));
+            }
             let wider = types.iter().zip(&made.columns).map(|(own, c)| {
                 common_type(&[own.clone(), c.ty.clone()]).map(|ty| if are_equal(own, &ty) { own.clone() } else { ty })
             });
@@ -184,10 +190,18 @@ fn with_rows<'q>(outer: &Outer<'q>, name: &str, cte: &Cte<'q>, rows: Rows) -> Rc
     Rc::new(outer)
 }
 
+/// Whether a query with FROM is no part of a stored text.
+fn is_new(query: &ast::Query) -> bool {
+    first_select(query).from.as_ref().is_some_and(|from| !from.is_stored)
+}
+
+fn counts_rows(e: &Expr) -> bool {
+    e.call("rowNumberInAllBlocks").is_some() || e.children().iter().any(counts_rows)
+}
+
 /// Refuses a scalar subquery or EXISTS over the rows of the step before: ClickHouse asks it once, before there are any.
 pub(super) fn reads_no_step(query: &ast::Query, outer: &Outer<'_>) -> Result<()> {
-    let is_new = first_select(query).from.as_ref().is_some_and(|from| !from.is_stored);
-    match outer.ctes.iter().find(|(name, cte)| is_new && cte.rows.is_some() && reads(query, name)) {
+    match outer.ctes.iter().find(|(name, cte)| cte.rows.is_some() && is_new(query) && reads(query, name)) {
         Some((name, _)) => Err(Error::unsupported(format!(
             "a scalar subquery or EXISTS over the recursive CTE {name} in its own step"
         ))),
