@@ -22,6 +22,10 @@ impl Binder<'_> {
             }
             numbers if numbers.len() < 4 => {
                 let seed = numbers.first().map_or(Ok(self.env.context.seed), |e| self.count(f, e))?;
+                // ClickHouse draws other columns by it.
+                if !numbers.is_empty() && !f.form.is_stored() {
+                    return Err(Error::unsupported("generateRandom with a seed and no structure"));
+                }
                 (any_structure(seed), numbers)
             }
             _ => return Err(arguments(f, "at most a structure, a seed, the longest text and the longest array")),
