@@ -202,6 +202,19 @@ fn wrong_clauses_have_clickhouses_codes() {
     }
 }
 
+/// ClickHouse passes over it and may fill without end, so no script can ask it.
+#[test]
+fn staleness_in_a_finer_unit_is_refused() {
+    let db = Db::new();
+    let filled = |time: &str, staleness: &str| {
+        format!("SELECT {time} AS t FROM numbers(1) ORDER BY t WITH FILL STALENESS INTERVAL {staleness}")
+    };
+    assert_eq!(db.code(&filled("toDateTime(number)", "3000 MILLISECOND")), 48);
+    assert_eq!(db.code(&filled("toDateTime64(number, 2)", "3000 MILLISECOND")), 48);
+    assert_eq!(db.ok(&filled("toDateTime(number)", "3 SECOND")).len(), 3);
+    assert_eq!(db.ok(&filled("toDateTime64(number, 3)", "3000 MILLISECOND")).len(), 3);
+}
+
 /// Rows are made as they are read, and what is made of them is held to the query's limits.
 #[test]
 fn filling_ends_with_its_reader_and_its_limits() {

@@ -8,6 +8,7 @@ use crate::expr::{Expr, ExprKind};
 use crate::func::num::ten_to;
 use crate::plan::{Output, Plan, SortKey};
 use crate::sql::ast;
+use crate::sql::walk::find_call;
 use olly_types::ty::IntervalUnit;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
@@ -143,7 +144,14 @@ impl Binder<'_> {
         let (sign, step) = match given {
             Type::Interval(unit) => {
                 let n = value.as_i128().and_then(|n| i64::try_from(n).ok()).ok_or_else(|| incompatible(ty))?;
-                (n.signum(), self.interval(unit, n, clause, ty, base)?)
+                let step = self.interval(unit, n, clause, ty, base)?;
+                let is_finer = crate::time::unit_digits(unit) > base.scale().unwrap_or(0);
+                let is_stored = || s.is_stored || find_call(e, &|call| call.form.is_stored()).is_some();
+                // ClickHouse passes over it, however many there are.
+                if clause == "STALENESS" && is_finer && !is_stored() {
+                    return Err(Error::unsupported(format!("STALENESS in a finer unit than {base} has")));
+                }
+                (n.signum(), step)
             }
             _ => {
                 let step = number(&value, &given, base).ok_or_else(|| incompatible(ty))?;
