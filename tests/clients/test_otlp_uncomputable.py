@@ -182,7 +182,7 @@ def test_a_resource_that_is_too_long_for_a_partition_key_is_refused_with_its_row
     request = logs(service, *[time.time_ns()] * 3)
     request.resource_logs.append(logs(service, *[time.time_ns()] * 2).resource_logs[0])
     request.resource_logs[0].resource.attributes.add(key="long").value.string_value = "x" * 5000
-    status, _, answer = post(server, "logs", request.SerializeToString())
+    status, answer, _ = post(server, "/v1/logs", request.SerializeToString())
     assert status == 200 and b"3 rejected: the partition key is too long" in answer, answer
     assert server.query("SELECT count() FROM otel_logs") == "2\n"
 
