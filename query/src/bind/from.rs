@@ -134,7 +134,7 @@ impl<'a> Binder<'a> {
                         let (name, here) = (&name.name.value, self.settings.replace(Rc::clone(&cte.settings)));
                         let alias = alias.or_else(|| Some(name.clone()));
                         let inside = outer.inside(name);
-                        let query = || match cte.materialized {
+                        let query = || match cte.materialized && !cte.is_read_once {
                             true => self.materialized(cte.query, &inside),
                             false => self.query(cte.query, &inside),
                         };

@@ -432,6 +432,8 @@ pub(crate) struct Cte<'q> {
     recursive: bool,
     /// All its readers are to get the same rows.
     materialized: bool,
+    /// Of such a one, that it is sure to have one reader: its rows need not be held.
+    is_read_once: bool,
     /// What it means to itself.
     rows: Option<recursive::Rows>,
 }

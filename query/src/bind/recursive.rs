@@ -211,31 +211,50 @@ pub(super) fn reads_no_step(query: &ast::Query, outer: &Outer<'_>) -> Result<()>
 
 /// Whether a query, or one within it, reads a table of this name.
 fn reads(query: &ast::Query, name: &str) -> bool {
-    let select = match query {
-        ast::Query::Set(chain) => {
-            return reads(&chain.first, name) || chain.rest.iter().any(|(_, q)| reads(q, name));
-        }
-        ast::Query::Select(select) => select,
+    match query {
+        ast::Query::Set(chain) => reads(&chain.first, name) || chain.rest.iter().any(|(_, q)| reads(q, name)),
+        ast::Query::Select(select) => !readers_in_from(select, name).is_empty() || reads_elsewhere(select, name),
+    }
+}
+
+/// Whether a SELECT is sure to read a table of this name once: in its FROM, or in that of a subquery there.
+pub(super) fn reads_once(select: &ast::Select, name: &str) -> bool {
+    let is_once = match readers_in_from(select, name).as_slice() {
+        [ast::TableExprKind::Table(_)] => true,
+        [ast::TableExprKind::Subquery(ast::Query::Select(inner))] => reads_once(inner, name),
+        _ => false,
     };
-    let table = |t: &ast::TableExpr| match &t.kind {
+    is_once && !reads_elsewhere(select, name)
+}
+
+/// The tables of a FROM that have this name, or read one that has it.
+fn readers_in_from<'q>(select: &'q ast::Select, name: &str) -> Vec<&'q ast::TableExprKind> {
+    let Some(from) = &select.from else { return Vec::new() };
+    let mut tables = vec![&from.first.kind];
+    for element in &from.rest {
+        if let ast::FromElement::Join(join) = element {
+            tables.push(&join.table.kind);
+        }
+    }
+    tables.retain(|table| match table {
         ast::TableExprKind::Table(t) => t.database.is_none() && t.name.value == name,
         ast::TableExprKind::Subquery(q) => reads(q, name),
         ast::TableExprKind::Function(f) => f.args.iter().any(|e| expr_reads(e, name)),
-    };
+    });
+    tables
+}
+
+/// Whether the WITH of a SELECT or one of its expressions reads a table of this name.
+fn reads_elsewhere(select: &ast::Select, name: &str) -> bool {
     let ctes = select.with.iter().any(|item| match item {
         ast::WithItem::Cte { query, .. } => reads(query, name),
         ast::WithItem::Expr(e) => expr_reads(e, name),
     });
-    let from = select.from.as_ref().is_some_and(|from| {
-        table(&from.first)
-            || from.rest.iter().any(|element| match element {
-                ast::FromElement::Join(join) => {
-                    table(&join.table) || matches!(&join.constraint, ast::JoinConstraint::On(e) if expr_reads(e, name))
-                }
-                ast::FromElement::ArrayJoin(join) => join.exprs.iter().any(|e| expr_reads(e, name)),
-            })
+    let joins = select.from.iter().flat_map(|from| &from.rest).any(|element| match element {
+        ast::FromElement::Join(join) => matches!(&join.constraint, ast::JoinConstraint::On(e) if expr_reads(e, name)),
+        ast::FromElement::ArrayJoin(join) => join.exprs.iter().any(|e| expr_reads(e, name)),
     });
-    ctes || from || select.projection.iter().chain(crate::sql::walk::clauses(select)).any(|e| expr_reads(e, name))
+    ctes || joins || select.projection.iter().chain(crate::sql::walk::clauses(select)).any(|e| expr_reads(e, name))
 }
 
 fn expr_reads(e: &ast::Expr, name: &str) -> bool {

@@ -10,8 +10,10 @@ WITH few (k, s) AS MATERIALIZED (SELECT id, service FROM spans ORDER BY took DES
 WITH few AS MATERIALIZED (SELECT id AS x, id AS y FROM spans ORDER BY id LIMIT 2) SELECT a.x, b.y FROM few AS a, few AS b ORDER BY a.x, b.y;
 WITH few AS MATERIALIZED (SELECT id FROM spans ORDER BY id LIMIT 0) SELECT count() FROM few AS a, few AS b;
 -- Its constants stay so, as in ClickHouse where it has one reader.
-WITH few AS MATERIALIZED (SELECT id, 60 AS step FROM spans ORDER BY id LIMIT 2)
-SELECT toStartOfInterval(toDateTime(id * 70, 'UTC'), INTERVAL step SECOND) AS t FROM few ORDER BY t;
+SELECT * FROM (
+    WITH few AS MATERIALIZED (SELECT id, 60 AS step FROM spans ORDER BY id LIMIT 2)
+    SELECT toStartOfInterval(toDateTime(id * 70, 'UTC'), INTERVAL step SECOND) AS t FROM few
+) ORDER BY t;
 -- One text with two meanings.
 SELECT * FROM (
     SELECT * FROM (WITH 1 AS lowest, few AS MATERIALIZED (SELECT id FROM spans WHERE id >= lowest ORDER BY id LIMIT 1) SELECT a.id FROM few AS a, few AS b)
@@ -21,3 +23,8 @@ SELECT * FROM (
 -- It is run by itself, with all its columns.
 WITH few AS MATERIALIZED (SELECT id, throwIf(id = 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM few AS a, few AS b;
 WITH few AS (SELECT id, throwIf(id = 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM few AS a, few AS b;
+WITH few AS MATERIALIZED (SELECT id, throwIf(id = 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM few WHERE id IN (SELECT id FROM few);
+-- With one reader it is a plain CTE.
+WITH few AS MATERIALIZED (SELECT id, throwIf(id = 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM few;
+WITH few AS MATERIALIZED (SELECT id, throwIf(id = 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM spans JOIN (SELECT id FROM few) AS f USING (id);
+WITH many AS MATERIALIZED (SELECT number FROM system.numbers LIMIT 1000000000000) SELECT number FROM many LIMIT 2;
