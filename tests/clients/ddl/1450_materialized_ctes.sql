@@ -21,10 +21,10 @@ SELECT * FROM (
     SELECT * FROM (WITH 7 AS lowest, few AS MATERIALIZED (SELECT id FROM spans WHERE id >= lowest ORDER BY id LIMIT 1) SELECT a.id FROM few AS a, few AS b)
 ) ORDER BY 1;
 -- It is run by itself, with all its columns.
-WITH few AS MATERIALIZED (SELECT id, throwIf(id = 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM few AS a, few AS b;
-WITH few AS (SELECT id, throwIf(id = 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM few AS a, few AS b;
-WITH few AS MATERIALIZED (SELECT id, throwIf(id = 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM few WHERE id IN (SELECT id FROM few);
+WITH few AS MATERIALIZED (SELECT id, intDiv(1, id - 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM few AS a, few AS b;
+WITH few AS (SELECT id, intDiv(1, id - 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM few AS a, few AS b;
+WITH few AS MATERIALIZED (SELECT id, intDiv(1, id - 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM few WHERE id IN (SELECT id FROM few);
 -- With one reader it is a plain CTE.
-WITH few AS MATERIALIZED (SELECT id, throwIf(id = 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM few;
-WITH few AS MATERIALIZED (SELECT id, throwIf(id = 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM spans JOIN (SELECT id FROM few) AS f USING (id);
+WITH few AS MATERIALIZED (SELECT id, intDiv(1, id - 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM few;
+WITH few AS MATERIALIZED (SELECT id, intDiv(1, id - 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM spans JOIN (SELECT id FROM few) AS f USING (id);
 WITH many AS MATERIALIZED (SELECT number FROM system.numbers LIMIT 1000000000000) SELECT number FROM many LIMIT 2;
