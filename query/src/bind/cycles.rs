@@ -26,10 +26,7 @@ impl Binder<'_> {
         if cycle.is_empty() {
             return Ok(());
         }
-        let places: HashMap<&str, usize> = cycle.iter().enumerate().map(|(i, name)| (name.as_str(), i)).collect();
-        let has_lambda = |e: &ast::Expr| has_lambda_of_several(e, &places, &mut Vec::new(), &mut BTreeSet::new());
-        if !s.is_stored && sel.projection.iter().chain(clauses(sel)).chain(s.aliases.values().copied()).any(has_lambda)
-        {
+        if !s.is_stored && has_lambda_of_several(sel, &cycle, &s.aliases) {
             let all = cycle.join(", ");
             let what = format!("a lambda with several aliases that name each other ({all}; call none as a column)");
             return Err(Error::unsupported(what));
@@ -90,25 +87,46 @@ fn name_each_other(names: &[&str], aliases: &HashMap<String, &ast::Expr>) -> Vec
     left
 }
 
-/// Whether a lambda in `e` names several of these aliases. `hidden`: those that parameters of the lambdas around it hide; `found`: those
-/// that the nearest of these names.
-fn has_lambda_of_several(
+/// Whether a lambda names several aliases of `cycle`, itself or through the one that it names.
+fn has_lambda_of_several(sel: &ast::Select, cycle: &[String], aliases: &HashMap<String, &ast::Expr>) -> bool {
+    let places: HashMap<&str, usize> = cycle.iter().enumerate().map(|(i, name)| (name.as_str(), i)).collect();
+    let (mut open, mut seen) = (Vec::new(), BTreeSet::new());
+    for e in sel.projection.iter().chain(clauses(sel)).chain(aliases.values().copied()) {
+        note_named(e, &places, &mut Vec::new(), &mut BTreeSet::new(), &mut open);
+    }
+    while let Some(found) = open.pop() {
+        if found.len() > 1 {
+            return true;
+        }
+        let Some(place) = found.first().copied().filter(|place| seen.insert(*place)) else { continue };
+        let Some(e) = cycle.get(place).and_then(|name| aliases.get(name)) else { continue };
+        let mut next = BTreeSet::new();
+        // Its own name means the column there.
+        note_named(e, &places, &mut vec![place], &mut next, &mut Vec::new());
+        open.push(next);
+    }
+    false
+}
+
+/// Notes which of these aliases `e` names: in `found` outside of its lambdas, and in `lambdas` for each of these. `hidden`: those that
+/// parameters of the lambdas around it hide.
+fn note_named(
     e: &ast::Expr,
     places: &HashMap<&str, usize>,
     hidden: &mut Vec<usize>,
     found: &mut BTreeSet<usize>,
-) -> bool {
+    lambdas: &mut Vec<BTreeSet<usize>>,
+) {
     if let ast::ExprKind::Lambda(l) = &e.kind {
         let (around, mut own) = (hidden.len(), BTreeSet::new());
         hidden.extend(l.params.iter().filter_map(|p| places.get(p.value.as_str())));
-        let is_inside = has_lambda_of_several(&l.body, places, hidden, &mut own);
+        note_named(&l.body, places, hidden, &mut own, lambdas);
         hidden.truncate(around);
-        return is_inside || own.len() > 1;
+        lambdas.push(own);
+    } else {
+        found.extend(named(e, places).copied().filter(|place| !hidden.contains(place)));
+        for_each_child(e, &mut |child| note_named(child, places, hidden, found, lambdas));
     }
-    found.extend(named(e, places).copied().filter(|place| !hidden.contains(place)));
-    let mut is_inside = false;
-    for_each_child(e, &mut |child| is_inside = is_inside || has_lambda_of_several(child, places, hidden, found));
-    is_inside
 }
 
 /// The alias that an identifier names; of `a.b.c` it may be `a.b`.
