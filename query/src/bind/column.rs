@@ -106,6 +106,9 @@ impl Binder<'_> {
         let value = self.source_column(s, table, column)?;
         let value = s.marked(value, table, column);
         s.note_constant_column(&value);
+        if s.marks && value.as_column().is_none() {
+            s.computed_columns.insert(value.key());
+        }
         Ok(value)
     }
 

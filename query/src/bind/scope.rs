@@ -87,6 +87,8 @@ pub(crate) struct Scope<'q> {
     pub has_sets: bool,
     /// ALIAS columns are told from what is equal to them (see `marks.rs`).
     pub marks: bool,
+    /// Where they are: [`Expr::key`] of the named columns of tables that are read by an expression, as one that is younger than some rows.
+    pub computed_columns: HashSet<String>,
     /// The query has a GROUP BY.
     pub has_groups: bool,
     /// Once GROUP BY is bound.
@@ -130,7 +132,8 @@ impl<'q> Scope<'q> {
     pub fn without_tables(mut self) -> Scope<'q> {
         self.cache.retain(|_, value| value.as_literal().is_some());
         let (is_earlier, is_stored) = (self.is_earlier, self.is_stored);
-        Scope { aliases: self.aliases, cache: self.cache, is_earlier, is_stored, ..Scope::new(self.outer) }
+        let (aliases, cache, computed_columns) = (self.aliases, self.cache, self.computed_columns);
+        Scope { aliases, cache, computed_columns, is_earlier, is_stored, ..Scope::new(self.outer) }
     }
 
     /// Whether a table of FROM has an ALIAS column of this name.
@@ -179,6 +182,7 @@ impl<'q> Scope<'q> {
             aggs: Vec::new(),
             has_sets: false,
             marks: false,
+            computed_columns: HashSet::new(),
             has_groups: false,
             grouped: None,
             in_aggregate: false,

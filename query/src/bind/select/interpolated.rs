@@ -57,11 +57,13 @@ impl Binder<'_> {
 
     /// The names over the columns of `exprs`, which gets what they need: in rows that are made it is 0, unless it is a key.
     /// `known`: these columns by [`Expr::key`], of which those of `sorted` are the keys of ORDER BY.
+    /// `computed`: see [`Scope::computed_columns`]. They are columns like others, whatever they are made of.
     pub(super) fn carried_along(
         &self,
         mut names: Vec<Name>,
         outputs: &[Output],
         (known, sorted): (&HashMap<String, ColId>, &[String]),
+        computed: &HashSet<String>,
         exprs: &mut Vec<(Col, Expr)>,
     ) -> Vec<Name> {
         for name in &mut names {
@@ -78,7 +80,7 @@ impl Binder<'_> {
                     }
                     let mut is_computed = !known.contains_key(&key) && !matches!(x.kind, ExprKind::Column(_));
                     x.visit(&mut |part| is_computed |= part.key() == *own);
-                    if is_computed && marks::value_of(x).is_none() {
+                    if is_computed && marks::value_of(x).is_none() && !computed.contains(&key) {
                         return None;
                     }
                 }

@@ -106,7 +106,8 @@ impl Binder<'_> {
         let by: Option<Vec<Expr>> =
             clauses.limit_by.map(|keys| keys.into_iter().map(|e| place(e, false, &mut exprs)).collect());
         let range = clauses.range.map(|both| both.map(|e| self.over_list(&e, &mut known, &mut exprs)));
-        written.names = self.carried_along(clauses.interpolated, &outputs, (&known, &sorted), &mut exprs);
+        let computed = &constants.computed_columns;
+        written.names = self.carried_along(clauses.interpolated, &outputs, (&known, &sorted), computed, &mut exprs);
         let cut = self.cut(sel.offset.as_ref(), sel.limit.as_ref(), constants)?;
         let limited = sel.limit.is_some() || cut.skip != Count::First(0) || range.is_some();
         // A range may begin at any row.
