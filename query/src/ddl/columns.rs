@@ -338,15 +338,35 @@ pub(super) fn check_calls<'e>(
     t: &TableSchema,
     written: impl Iterator<Item = &'e ast::Expr>,
 ) -> Result<()> {
-    let checks =
-        t.constraints.iter().filter(|c| !c.assume || !env.is_copying_definition).map(|c| c.expression.as_str());
-    let kept: BTreeSet<&str> = t.columns.iter().filter_map(|c| c.default.as_deref()).chain(checks).collect();
+    let checks = t.constraints.iter().filter(|c| !c.assume).map(|c| c.expression.as_str());
+    let computed: BTreeSet<&str> = t.columns.iter().filter_map(|c| c.default.as_deref()).chain(checks).collect();
+    let assumptions = t.constraints.iter().filter(|c| c.assume && !env.is_copying_definition);
+    let assumed: BTreeSet<&str> = assumptions.map(|c| c.expression.as_str()).collect();
     let all = visible(&t.columns);
-    for mut e in written.map(|e| qualified(env, e)).filter(|e| kept.contains(format_expr(e).as_str())) {
+    for mut e in written.map(|e| qualified(env, e)) {
+        let text = format_expr(&e);
+        let is_computed = computed.contains(text.as_str());
+        if !is_computed && !assumed.contains(text.as_str()) {
+            continue;
+        }
         expand_aliases(std::slice::from_mut(&mut e))?;
-        Binder::of_defaults(env).standalone(&e, &all)?;
+        match Binder::of_defaults(env).standalone(&e, &all) {
+            Ok(_) => {}
+            Err(error) if is_computed => return Err(error),
+            Err(error) => may_be_assumed(t, &e, error)?,
+        }
     }
     Ok(())
+}
+
+/// Whether an ASSUME that does not bind is taken all the same. Nobody computes it, so ClickHouse asks for no types: an ALTER may
+/// change those of its columns, and what SHOW CREATE prints then must still make the table.
+fn may_be_assumed(t: &TableSchema, e: &ast::Expr, error: Error) -> Result<()> {
+    of_one_row(e, "A constraint", Code::NotImplemented, Code::IncorrectQuery)?;
+    if error.is_cut_short() || matches!(error.code, Code::UnknownIdentifier | Code::IllegalAggregation) {
+        return Err(error);
+    }
+    super::create::reads(e, &t.columns)
 }
 
 /// The default or the constraint that a command gives.
