@@ -129,7 +129,9 @@ impl Binder<'_> {
         inside.reset("additional_table_filters")?;
         self.settings.replace(Rc::new(inside));
         let before = self.scans.borrow().len();
+        let looked_up = self.looks_up.replace(true);
         let bound = bind();
+        self.looks_up.set(looked_up);
         self.settings.replace(around);
         self.scans.borrow().iter().skip(before).for_each(|scan| scan.borrow_mut().is_lookup = true);
         bound
@@ -160,7 +162,9 @@ impl Binder<'_> {
         });
         let keys = keys.collect::<Result<Vec<Expr>>>()?;
         let source = scope.sources.pop().ok_or_else(|| Error::new(Code::LogicalError, "a join without its table"))?;
-        for key in keys.iter().filter(|key| key.ty.is_nullable() && !matches!(own.kind.as_str(), "RIGHT" | "FULL")) {
+        // A join that shows the rows without a partner has them all.
+        let has_all = self.looks_up.get() && matches!(own.kind.as_str(), "RIGHT" | "FULL");
+        for key in keys.iter().filter(|key| key.ty.is_nullable() && !has_all) {
             plan = Plan::Filter { input: plan.into(), predicate: self.simple_call("isNotNull", vec![key.clone()])? };
         }
         if unique_keys(schema).is_none() {

@@ -195,6 +195,8 @@ pub struct Binder<'a> {
     loads: Cell<bool>,
     /// Whether rows are read for IN, and so may be those of a table of engine Set.
     members: Cell<bool>,
+    /// Whether a table of engine Set or Join is bound for looking up (see [`Binder::for_lookup`]).
+    looks_up: Cell<bool>,
     /// Whether what is bound stands behind another table, a view or IN: the rows of an INSERT are not all of their table there.
     indirect: Cell<bool>,
     /// All that has been bound in some FROM.
@@ -263,6 +265,7 @@ impl<'a> Binder<'a> {
             next_shard: RefCell::default(),
             loads: Cell::new(false),
             members: Cell::new(false),
+            looks_up: Cell::new(false),
             indirect: Cell::new(false),
             tables: RefCell::default(),
             ttl_view: Cell::default(),

@@ -1,0 +1,20 @@
+-- Rows of a Join table whose key is NULL show in a join that keeps those without a partner, and nowhere else.
+CREATE TABLE r (k Nullable(UInt8), v UInt8) ENGINE = Join(ALL, RIGHT, k);
+CREATE TABLE a (k Nullable(UInt8), v UInt8) ENGINE = Join(ANY, RIGHT, k);
+CREATE TABLE f (k Nullable(UInt8), v UInt8) ENGINE = Join(ALL, FULL, k);
+CREATE TEMPORARY TABLE own (k Nullable(UInt8), v UInt8) ENGINE = Join(ALL, RIGHT, k);
+INSERT INTO r VALUES (NULL, 1), (1, 2), (NULL, 3), (2, 4);
+INSERT INTO a VALUES (NULL, 1), (1, 2), (NULL, 3), (2, 4);
+INSERT INTO f VALUES (NULL, 1), (1, 2);
+INSERT INTO own VALUES (NULL, 1), (1, 2);
+SELECT * FROM r ORDER BY v;
+SELECT * FROM a ORDER BY v;
+SELECT * FROM f;
+SELECT * FROM own;
+SELECT count() FROM r;
+SELECT 1 IN (SELECT v FROM r) AS is_there;
+SELECT v FROM (SELECT toNullable(1) AS k) AS l RIGHT JOIN (SELECT * FROM r) AS o USING (k) ORDER BY v;
+SELECT v FROM (SELECT toNullable(1) AS k) AS l RIGHT JOIN r USING (k) ORDER BY v;
+SELECT v FROM (SELECT toNullable(1) AS k) AS l ANY RIGHT JOIN a USING (k) ORDER BY v;
+SELECT v FROM (SELECT toNullable(1) AS k) AS l FULL JOIN f USING (k) ORDER BY v;
+SELECT v FROM (SELECT toNullable(1) AS k) AS l RIGHT JOIN own USING (k) ORDER BY v;
