@@ -60,6 +60,52 @@ FROM "shop"."orders"
 WHERE "created_at" >= toDateTime('2026-01-01 03:00:00') AND "created_at" < toDateTime('2030-01-01 00:00:00') GROUP BY "created_at" ORDER BY "created_at"
 LIMIT 10000
 
+-- More as 6.1.2 sends it: buckets of a Nullable time with a zone, and of a date
+SELECT toDateTime(intDiv(toUInt32(toDateTime("paid_at")), 600) * 600) AS "paid_at", COUNT(*) AS "count"
+FROM "shop"."orders"
+WHERE "paid_at" >= toDateTime('2026-01-02 00:00:00', 'UTC') AND "paid_at" < toDateTime('2026-01-05 00:00:00', 'UTC') GROUP BY "paid_at" ORDER BY "count" DESC, "paid_at"
+LIMIT 10000
+
+SELECT dateTrunc('MONTH', toDateTime("paid_at")) AS "paid_at", COUNT(*) AS "count"
+FROM "shop"."orders"
+WHERE "paid_at" >= toDateTime('2020-01-01 00:00:00', 'UTC') AND "paid_at" < toDateTime('2030-01-01 00:00:00', 'UTC') GROUP BY "paid_at" ORDER BY "count" DESC, "paid_at"
+LIMIT 10000
+
+SELECT dateTrunc('YEAR', toDateTime("birth_date")) AS "birth_date", COUNT(*) AS "count"
+FROM "shop"."people"
+WHERE "birth_date" >= toDate('1990-01-01') AND "birth_date" < toDate('2030-01-01') GROUP BY "birth_date" ORDER BY "count" DESC, "birth_date"
+LIMIT 10000
+
+-- The driver asks again for the columns of an empty answer
+SELECT * FROM (SELECT dateTrunc('WEEK', toDateTime("birth_date")) AS "birth_date", COUNT(*) AS "count"
+FROM "shop"."people"
+WHERE "birth_date" >= toDate('2020-01-01') AND "birth_date" < toDate('2030-01-01') GROUP BY "birth_date" ORDER BY "count" DESC
+LIMIT 10000) LIMIT 0
+
+-- Filters: with NULL among the values, of a Bool, without regard to case; the values of a map
+SELECT COUNT(*) AS "count" FROM "shop"."kinds" WHERE "flag" IS NULL OR "flag" IN (TRUE) LIMIT 10000
+
+SELECT COUNT(*) AS "count" FROM "shop"."kinds" WHERE "flag" IS TRUE LIMIT 10000
+
+SELECT COUNT(*) AS "count" FROM "shop"."products" WHERE NOT lower("title") LIKE lower('%LAMP%') AND NOT ("category" IS NULL) LIMIT 10000
+
+SELECT DISTINCT `tags` AS `column_values` FROM `shop`.`kinds` LIMIT 10000
+
+-- The largest series by two columns, one of them Nullable; by an expression, of a virtual dataset, with a metric that is named by its text
+SELECT dateTrunc('MONTH', toDateTime("created_at")) AS "created_at", "status" AS "status", "discount" AS "discount", sum("total") AS "SUM(total)"
+FROM "shop"."orders" INNER JOIN (SELECT "status" AS "status__", "discount" AS "discount__", sum("total") AS "mme_inner__"
+FROM "shop"."orders"
+WHERE "created_at" >= toDateTime('2020-01-01 00:00:00', 'UTC') GROUP BY "status__", "discount__" ORDER BY sum("total") DESC, "status__", "discount__"
+LIMIT 5) AS "series_limit" ON "status" = "status__" AND "discount" = "discount__"
+WHERE "created_at" >= toDateTime('2020-01-01 00:00:00', 'UTC') GROUP BY "created_at", "status", "discount" ORDER BY "SUM(total)" DESC, "created_at", "status", "discount"
+LIMIT 10000
+
+SELECT dateTrunc('MONTH', toDateTime("created_at")) AS "created_at", person_id % 7 AS "group", countIf(status = 'back') / count(*) AS "countIf(status = \'back\') / count(*)"
+FROM (SELECT * FROM shop.orders /* all */) AS "virtual_table" INNER JOIN (SELECT person_id % 7 AS "group__", countIf(status = 'back') / count(*) AS "mme_inner__"
+FROM (SELECT * FROM shop.orders /* all */) AS "virtual_table" GROUP BY "group__" ORDER BY countIf(status = 'back') / count(*) DESC, "group__"
+LIMIT 3) AS "series_limit" ON person_id % 7 = "group__" GROUP BY "created_at", "group" ORDER BY "countIf(status = \'back\') / count(*)" DESC, "created_at", "group"
+LIMIT 10000
+
 -- Those of earlier versions: each grain
 SELECT toStartOfSecond(toDateTime64(`created_at`, 3)) AS `__timestamp`, count(*) AS `count`
 FROM `shop`.`people`
