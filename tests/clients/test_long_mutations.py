@@ -47,7 +47,7 @@ def test_later_parts_are_merged_and_no_row_is_lost(own, engine, change):
 @pytest.mark.parametrize("keys", [100_000, 140_000])
 def test_an_update_does_not_wait_for_the_memory_that_its_scan_holds(own, keys):
     """Its new rows are written while the scan waits, and beside the two of them a dictionary leaves no room. Two of its INSERTs fill the memtables:
-    the next waits for their flush. Beside the larger one two scans are mostly too many, and it begins anew with one."""
+    the next waits for their flush. Beside the larger one two scans are mostly too many, and it begins anew with one that reads nothing ahead."""
     node = own("--memory", "512MiB").start()
     node.query("CREATE TABLE t (id UInt64, name String, body String) ORDER BY id")
     for first in range(0, 120_000, 15_000):

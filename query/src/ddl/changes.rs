@@ -27,7 +27,7 @@ pub(super) struct Changes {
     held: Reservation,
     /// Bytes of the new rows that are held here.
     bytes: u64,
-    /// Beyond these, or [`MOST_ROWS`] rows, they wait in the store.
+    /// Beyond these, or [`MOST_ROWS`] rows, they wait in the store. 0 once some do: to gather the others here would only take memory.
     most_bytes: u64,
     /// How many come, here and in the store.
     coming: u64,
@@ -137,7 +137,7 @@ impl Changes {
             std::mem::take(&mut change.rows).into_iter().try_for_each(|rows| staged.add(part.group, rows))?;
         }
         self.held.resize(self.held.bytes().saturating_sub(self.bytes))?;
-        self.bytes = 0;
+        (self.bytes, self.most_bytes) = (0, 0);
         Ok(())
     }
 

@@ -17,7 +17,7 @@ use crate::bind::Binder;
 use crate::bind::changed::{Partition, Placed, Readers, successor};
 use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, with_binder};
-use crate::engine::{Mutation, or_on_one_thread};
+use crate::engine::{Mutation, or_in_step};
 use crate::exec::{QueryEnv, run};
 use crate::insert::{blank, nested_of};
 use crate::sql::ast::{self, AlterCommand};
@@ -576,7 +576,7 @@ pub(super) fn rewrite_settled(
 ) -> Result<bool> {
     env.renew();
     let now = snapshot_of_step(env, table, last)?;
-    let found = or_on_one_thread(env, |env| {
+    let found = or_in_step(env, |env| {
         let (found, reads_itself) =
             meant.bind(env, |b| Ok((rows(b, &now)?, !read_by_subqueries(b, table).is_empty())))?;
         let Some(Placed { schema, bound, stored }) = found else { return Ok(None) };

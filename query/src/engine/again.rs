@@ -3,7 +3,7 @@
 //! It holds nothing but its text and its snapshots meanwhile, so nobody waits for one who waits. They begin anew one at a time, or
 //! they would take the memory from each other again. Invariant: nothing of the result was given out before.
 //!
-//! The search for the rows of a mutation [is tried once more](or_on_one_thread) too, but waits for no turn, and keeps that of its table.
+//! The search for the rows of a mutation [is tried once more](or_in_step) too, but waits for no turn, and keeps that of its table.
 
 use super::execute::select;
 use super::{Block, BlockSource};
@@ -54,15 +54,15 @@ async fn room(env: &QueryEnv) -> bool {
 }
 
 /// What `find` comes to, which changes nothing. Where the node's memory was short it is tried once more, with the same snapshots and
-/// on one thread, with or without [`room`]: the new rows of a mutation are written while its scans hold theirs, so that it may be
-/// in its own way. Called on a blocking thread.
-pub(crate) fn or_on_one_thread<T>(env: &Arc<QueryEnv>, find: impl Fn(&Arc<QueryEnv>) -> Result<T>) -> Result<T> {
+/// [in step](QueryEnv::in_step), with or without [`room`]: the new rows of a mutation are written while its scans read ahead, so
+/// that it may be in its own way. Called on a blocking thread.
+pub(crate) fn or_in_step<T>(env: &Arc<QueryEnv>, find: impl Fn(&Arc<QueryEnv>) -> Result<T>) -> Result<T> {
     let earlier_steps = env.counters.reads();
     match find(env) {
         Err(refused) if may_pass(&refused) => {
             crate::ddl::wait(env, async { Ok(tokio::time::timeout(PATIENCE, room(env)).await.is_ok()) })?;
             env.counters.reset_reads(earlier_steps);
-            find(&Arc::new(env.on_one_thread()?))
+            find(&Arc::new(env.in_step()?))
         }
         found => found,
     }

@@ -26,7 +26,7 @@ pub mod tenant;
 mod texts;
 mod used;
 
-pub(crate) use again::or_on_one_thread;
+pub(crate) use again::or_in_step;
 pub use api::*;
 pub use block::{Block, ExternalTable, Given};
 pub use caller::CLEAN_UP;

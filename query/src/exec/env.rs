@@ -51,6 +51,8 @@ pub struct QueryEnv {
     pub is_copying_definition: bool,
     /// It binds the expressions of a table's definition, and evaluates them for no rows.
     pub checks_definition: bool,
+    /// Nothing is read or computed ahead of who [is fed](super::run::feed) its rows.
+    pub(super) is_in_step: bool,
     /// Tables as the query has found them first: a name means one table in all of it, whatever is exchanged or replaced meanwhile.
     /// `CREATE TABLE … AS SELECT` and POPULATE bind theirs twice, for the columns and for the rows.
     pub(crate) tables: Mutex<BTreeMap<TableRef, Arc<TableSchema>>>,
@@ -97,6 +99,7 @@ impl QueryEnv {
             is_trial_of_view: false,
             is_copying_definition: false,
             checks_definition: false,
+            is_in_step: false,
             tables: Mutex::default(),
             snapshots: Mutex::default(),
             held: Mutex::default(),
@@ -123,6 +126,7 @@ impl QueryEnv {
             is_trial_of_view: self.is_trial_of_view,
             is_copying_definition: self.is_copying_definition,
             checks_definition: self.checks_definition,
+            is_in_step: self.is_in_step,
             tables: Mutex::default(),
             snapshots: Mutex::default(),
             held: Mutex::default(),
@@ -203,6 +207,10 @@ impl QueryEnv {
         let mut env = self.as_seen();
         env.settings.set("max_threads", "1")?;
         Ok(env)
+    }
+    /// The same, doing one thing at a time: slower, in the least memory.
+    pub(crate) fn in_step(&self) -> Result<QueryEnv> {
+        Ok(QueryEnv { is_in_step: true, ..self.on_one_thread()? })
     }
     /// The same query for POPULATE: tables as it has seen them, and its rows are no repeat of others, whatever token there is.
     pub fn for_populate(&self) -> Result<QueryEnv> {

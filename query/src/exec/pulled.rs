@@ -9,10 +9,11 @@ use crate::expr::LOOK;
 use crate::plan::udf::to_df;
 use arrow::array::RecordBatch;
 use arrow::datatypes::SchemaRef;
-use datafusion::common::Result as DfResult;
+use datafusion::common::runtime::SpawnedTask;
+use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
-use futures::StreamExt;
+use futures::{StreamExt, TryStreamExt};
 use std::sync::Arc;
 use std::sync::mpsc::{SyncSender, sync_channel};
 use std::task::{Context, Poll, Wake, Waker};
@@ -28,6 +29,8 @@ pub(super) const WAIT: Duration = Duration::from_micros(500);
 const SHARE: usize = 4;
 /// How often batches go ahead before the operators have taken any.
 const AHEAD: usize = 3;
+/// Behind so many bytes nothing is read until the operators have taken all: a scan has reserved only the last of its batches.
+const LARGE: usize = 8 << 20;
 
 type Together = Vec<DfResult<RecordBatch>>;
 
@@ -44,6 +47,8 @@ struct Reader {
     pull: Pull,
     /// Batches so far.
     read: usize,
+    /// Of those that went last.
+    bytes: usize,
 }
 
 impl Reader {
@@ -59,10 +64,10 @@ impl Reader {
         let (bell, rings) = sync_channel(1);
         let waker = Waker::from(Arc::new(Bell(bell)));
         loop {
-            let mut wanted = std::pin::pin!(sender.reserve());
+            let mut wanted = std::pin::pin!(sender.reserve_many(if self.bytes < LARGE { 1 } else { AHEAD }));
             let room = loop {
                 match wanted.as_mut().poll(&mut Context::from_waker(&waker)) {
-                    Poll::Ready(Ok(room)) => break room,
+                    Poll::Ready(Ok(mut room)) => break room.next()?,
                     Poll::Ready(Err(_)) => return None,
                     Poll::Pending => {}
                 }
@@ -91,6 +96,7 @@ impl Reader {
                 }
             };
             self.read += together.len();
+            self.bytes = bytes;
             if !together.is_empty() {
                 room.send(together);
             }
@@ -104,7 +110,7 @@ impl Reader {
 /// What `pull` gives, read on a blocking thread.
 pub(super) fn stream(schema: SchemaRef, pull: Pull) -> SendableRecordBatchStream {
     let mut reading = JoinSet::new();
-    let receiver = Reader { pull, read: 0 }.start(&mut reading);
+    let receiver = Reader { pull, read: 0, bytes: 0 }.start(&mut reading);
     let state = (receiver, reading, Together::new().into_iter());
     let batches = futures::stream::unfold(state, |(mut receiver, mut reading, mut ready)| async move {
         loop {
@@ -123,4 +129,47 @@ pub(super) fn stream(schema: SchemaRef, pull: Pull) -> SendableRecordBatchStream
         }
     });
     Box::pin(RecordBatchStreamAdapter::new(schema, batches.fuse()))
+}
+
+/// In the configuration of a plan whose sources are read [`in_step`].
+pub(super) struct InStep;
+
+/// The same, but a batch is read only once it is asked for.
+pub(super) fn in_step(schema: SchemaRef, pull: Pull) -> SendableRecordBatchStream {
+    let batches = futures::stream::try_unfold(pull, |mut pull| async move {
+        let read = SpawnedTask::spawn_blocking(move || pull().map(|found| found.map(|batch| (batch, pull))));
+        read.join_unwind().await.map_err(|e| DataFusionError::ExecutionJoin(Box::new(e)))?.map_err(to_df)
+    });
+    let found = batches.try_filter(|batch| std::future::ready(batch.num_rows() > 0));
+    Box::pin(RecordBatchStreamAdapter::new(schema, found.fuse()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use arrow::array::{ArrayRef, UInt8Array};
+    use std::sync::atomic::{AtomicUsize, Ordering::SeqCst};
+
+    /// How many batches of so many bytes were read, at most, while none was taken behind the first.
+    fn read_for_one(stream: fn(SchemaRef, Pull) -> SendableRecordBatchStream, bytes: usize) -> usize {
+        let column: ArrayRef = Arc::new(UInt8Array::from(vec![0; bytes]));
+        let batch = RecordBatch::try_from_iter([("c", column)]).unwrap();
+        let (schema, read) = (batch.schema(), Arc::new(AtomicUsize::new(0)));
+        let counted = Arc::clone(&read);
+        let pull: Pull = Box::new(move || Ok((counted.fetch_add(1, SeqCst) < 100).then(|| batch.clone())));
+        tokio::runtime::Builder::new_current_thread().enable_time().build().unwrap().block_on(async {
+            let mut batches = stream(schema, pull);
+            batches.next().await.unwrap().unwrap();
+            tokio::time::sleep(4 * LOOK).await;
+            let ahead = read.load(SeqCst);
+            assert_eq!(batches.count().await, 99);
+            ahead
+        })
+    }
+
+    #[test]
+    fn one_large_batch_is_read_ahead_and_in_step_none() {
+        assert!(read_for_one(stream, LARGE) <= 2);
+        assert_eq!(read_for_one(in_step, 1), 1);
+    }
 }

@@ -119,10 +119,19 @@ impl Planned {
     /// Starts the physical plan, whose partitions run side by side. `before_limit` counts the rows that reach the statement's LIMIT.
     /// Called on a blocking thread.
     pub fn start(mut self, header: Vec<Output>, before_limit: Option<BeforeLimit>) -> Result<StreamSource> {
+        let (env, seen, before_aggregation) = (Arc::clone(&self.env), self.seen.take(), self.before_aggregation.take());
+        let streams = self.streams(before_limit.as_ref())?;
+        let mut source = StreamSource::new(env, header, streams, before_limit);
+        (source.seen, source.before_aggregation) = (seen, before_aggregation);
+        Ok(source)
+    }
+
+    /// The partitions of the physical plan.
+    fn streams(mut self, before_limit: Option<&BeforeLimit>) -> Result<Vec<SendableRecordBatchStream>> {
         let began = Instant::now();
         let mut plan = self.physical()?;
-        let Planned { config, runtime, env, seen, before_aggregation, .. } = self;
-        if let Some(count) = &before_limit {
+        let Planned { config, runtime, env, .. } = self;
+        if let Some(count) = before_limit {
             plan = count.counted(&plan)?;
         }
         env.counters.ones(ones(&plan));
@@ -149,10 +158,7 @@ impl Planned {
             let note = move |_: &_| limits::seen::QUERY_SPILL_BYTES.note(spill.as_ref().map_or(0, |s| s.used()));
             Box::pin(RecordBatchStreamAdapter::new(schema, stream.inspect(note)))
         };
-        let streams = streams.into_iter().map(noted).collect();
-        let mut source = StreamSource::new(env, header, streams, before_limit);
-        (source.seen, source.before_aggregation) = (seen, before_aggregation);
-        Ok(source)
+        Ok(streams.into_iter().map(noted).collect())
     }
 }
 
@@ -180,6 +186,9 @@ fn config(env: &Arc<QueryEnv>, plan: &Plan, order: Order) -> Result<SessionConfi
     }
     if let Some(rows) = rows_of(plan.width()) {
         config = config.with_batch_size(env.settings.batch_rows().min(rows));
+    }
+    if env.is_in_step {
+        config.set_extension(Arc::new(super::pulled::InStep));
     }
     let options = config.options_mut();
     options.optimizer.max_passes = 1;
@@ -453,9 +462,24 @@ pub fn feed(env: &Arc<QueryEnv>, mut bound: Bound, take: crate::bind::Take<'_>) 
     let planned = Planned::new(env, &mut bound)?;
     let header = bound.columns.clone();
     drop(bound);
+    if env.is_in_step {
+        return feed_in_step(env, planned, take);
+    }
     let mut source = planned.start(header, None)?;
     // `take` may wait for the store itself.
     while let Some(batch) = handle.block_on(source.receive())? {
+        if !take(batch)? {
+            break;
+        }
+    }
+    Ok(())
+}
+
+/// The same on this thread, so that the operators rest while `take` works.
+fn feed_in_step(env: &QueryEnv, planned: Planned, take: crate::bind::Take<'_>) -> Result<()> {
+    let mut batches = futures::stream::select_all(planned.streams(None)?);
+    while let Some(batch) = crate::ddl::wait(env, async { batches.next().await.transpose().map_err(from_df) })? {
+        let (batch, _held) = charged(batch, &env.memory)?;
         if !take(batch)? {
             break;
         }

@@ -7,7 +7,7 @@ use super::most_partitions::MostPartitions;
 use super::node::leaf;
 use super::numbered::Numbered;
 use super::unread::Unread;
-use super::{QueryEnv, prune};
+use super::{QueryEnv, prune, pulled};
 use crate::engine::Used;
 use crate::plan::udf::{from_df, to_df};
 use crate::plan::{Scan, column_name, lower::field};
@@ -156,10 +156,12 @@ impl DisplayAs for SourceExec {
 
 impl ExecutionPlan for SourceExec {
     leaf!("SourceExec");
-    fn execute(&self, partition: usize, _: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
+    fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let pull = self.partitions.lock().get_mut(partition).and_then(Option::take);
         let pull = pull.ok_or_else(|| DataFusionError::Internal("a source was read twice".into()))?;
-        Ok(super::pulled::stream(Arc::clone(&self.schema), pull))
+        let is_in_step = context.session_config().get_extension::<pulled::InStep>().is_some();
+        let stream = if is_in_step { pulled::in_step } else { pulled::stream };
+        Ok(stream(Arc::clone(&self.schema), pull))
     }
     #[allow(deprecated)]
     fn partition_statistics(&self, _: Option<usize>) -> DfResult<Arc<Statistics>> {
@@ -457,7 +459,7 @@ fn pull(mut stream: Box<dyn ScanStream>, reading: Arc<Reading>, may_stop: bool) 
             if batch.rows > 0 || batch.passed_over == 0 {
                 break batch;
             }
-            if began.elapsed() >= super::pulled::WAIT {
+            if began.elapsed() >= pulled::WAIT {
                 return Ok(Some(RecordBatch::new_empty(Arc::clone(schema))));
             }
         };
