@@ -6,7 +6,7 @@
 use super::arrival;
 use super::complete::{BatchCompleter, Completer};
 use super::halves::{Sifted, sifted};
-use super::partitions::{check_name, name_bytes_by_row};
+use super::partitions::long_keys;
 use super::sections::weigh;
 use super::storable::Storable;
 use super::views::{Followers, Trials, are_followed, has_all_columns, with_rows_of_views};
@@ -47,8 +47,8 @@ impl InsertPipeline for Engine {
         let Some(tenant) = done.blocks.first().map(|b| b.tenant) else { return Ok(done) };
         let shared = self.of(tenant);
         let mut sections = done.blocks.iter().flat_map(|b| &b.sections);
-        let is_altered = sections.any(|s| altered_table(&*shared.catalog, s).is_some());
-        if !is_altered && !are_followed(&*shared.catalog, &done.blocks) {
+        let has_work = sections.any(|s| needs_work(&*shared.catalog, s));
+        if !has_work && !are_followed(&*shared.catalog, &done.blocks) {
             return Ok(done);
         }
         let memory = shared.whole_budget.child("for columns and views of OTLP", shared.budget.limit() / 2);
@@ -58,7 +58,7 @@ impl InsertPipeline for Engine {
         let place = PLACES.acquire().await.map_err(|e| Error::new(Code::LogicalError, e.to_string()))?;
         let work = move || {
             let _place = place;
-            let done = if is_altered { completed(&env, done.blocks, derive)? } else { done };
+            let done = if has_work { completed(&env, done.blocks, derive)? } else { done };
             if are_followed(&*env.shared.catalog, &done.blocks) { followed(&env, done, derive) } else { Ok(done) }
         };
         let worked = shared.runtime.spawn_blocking(work).await;
@@ -188,24 +188,21 @@ fn settle_trace_times(catalog: &dyn CatalogView, block: &mut WriteBlock) -> Vec<
     usual.iter().map(|view| view.id).collect()
 }
 
-/// The section's table, if it has constraints, a TTL that may fail, columns that the section has not, other keys than it has, or a
-/// partition key that is too long in some rows.
-fn altered_table(catalog: &dyn CatalogView, section: &Section) -> Option<Arc<TableSchema>> {
-    let table = catalog.table_by_id(section.table)?;
-    let has_checks = table.constraints.iter().any(|c| !c.assume) || ttl_may_fail(&table);
-    let has_more = !has_all_columns(&table, &section.batch);
-    let has_long_keys = || {
-        let sizes = name_bytes_by_row(&table, &section.batch);
-        sizes.and_then(|sizes| check_name(&table, sizes.into_iter().max().unwrap_or(0))).is_err()
-    };
-    (has_checks || has_more || !keys_of_other_zones(&table).is_empty() || has_long_keys()).then_some(table)
+/// Whether a table has constraints, a TTL that may fail, columns that a batch of it has not, or other keys than that has.
+fn is_altered(table: &TableSchema, batch: &Batch) -> bool {
+    let has_checks = table.constraints.iter().any(|c| !c.assume) || ttl_may_fail(table);
+    has_checks || !has_all_columns(table, batch) || !keys_of_other_zones(table).is_empty()
+}
+
+/// Whether a section cannot be stored as it is.
+fn needs_work(catalog: &dyn CatalogView, section: &Section) -> bool {
+    let Some(table) = catalog.table_by_id(section.table) else { return false };
+    is_altered(&table, &section.batch) || !matches!(long_keys(&table, &section.batch), Ok(None))
 }
 
 /// Takes the rows out of a batch whose partition key is too long: a user may have made its table with a text or a map of OTLP there.
 fn take_long_keys(table: &TableSchema, batch: &mut Batch) -> Result<Option<Violation>> {
-    let sizes = name_bytes_by_row(table, batch)?;
-    let Some(first) = sizes.iter().find_map(|bytes| check_name(table, *bytes).err()) else { return Ok(None) };
-    let good = BooleanBuffer::from_iter(sizes.iter().map(|bytes| *bytes <= limits::PARTITION_KEY_BYTES));
+    let Some((first, good)) = long_keys(table, batch)? else { return Ok(None) };
     let rows = (good.len() - good.count_set_bits()) as u64;
     keep(batch, good)?;
     Ok(Some(Violation { table: Arc::clone(&table.name), cause: Cause::PartitionKey(first.message), rows }))
@@ -235,19 +232,24 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
                     continue;
                 }
             }
-            let Some(table) = altered_table(&*env.shared.catalog, section) else { continue };
+            let Some(table) = env.shared.catalog.table_by_id(section.table) else { continue };
+            let stale = keys_of_other_zones(&table);
+            section.batch.columns.retain(|c| !stale.contains(&c.id));
+            // Its error waits: it may be that of another version's types.
+            let too_long = take_long_keys(&table, &mut section.batch);
+            if matches!(too_long, Ok(None)) && !is_altered(&table, &section.batch) {
+                continue;
+            }
             if table.version != section.schema_version {
                 let text = format!("Table {} was altered while the request was read", table.table_ref());
                 return Err(Error::retry(Code::Aborted, text));
             }
-            let stale = keys_of_other_zones(&table);
-            section.batch.columns.retain(|c| !stale.contains(&c.id));
             // All sections of a table's version have the same columns.
             let completer = &*completers.entry((table.id, table.version)).or_insert_with(|| {
                 BatchCompleter::new(env, &table, &section.batch, |_| true, Storable::of(env, &table).ok()).ok()
             });
             let whole = |batch: &Batch| Completion::of(env, completer.as_ref()?, batch).ok();
-            let mut violated = Vec::from_iter(take_long_keys(&table, &mut section.batch)?);
+            let mut violated = Vec::from_iter(too_long?);
             let mut completion = whole(&section.batch);
             if completion.is_none()
                 && let Some(failed) = take_failing(env, &table, &mut section.batch)?

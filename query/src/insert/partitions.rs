@@ -1,11 +1,16 @@
 //! Which partitions the rows of a block are in, and which rows get none.
 //!
 //! Invariant: only new rows are held to limits; those that are stored are compared and named whatever their keys.
+//!
+//! To measure a name (`name_bytes`) costs too much for each row of an INSERT, so that has two steps. [`check_keys`] measures the rows
+//! whose values alone are too large, before anything is made of them; [`Touched::within_limit`] then one row of each partition. OTLP
+//! refuses single rows, and has them in stored form: [`long_keys`] measures each, and a shared value once.
 
 use crate::exec::QueryEnv;
 use crate::expr::metered;
 use crate::expr::metered::value_at;
 use arrow::array::{Array, ArrayRef, AsArray};
+use arrow::buffer::BooleanBuffer;
 use arrow::datatypes::UInt32Type;
 use olly_types::batch::{Batch, dictionary_of, is_interned, spread_bytes_by_row, to_carrier, value_bytes};
 use olly_types::budget::Reservation;
@@ -110,15 +115,19 @@ pub(super) fn check_keys(
     let arrays: Vec<_> = keys.iter().map(|(array, _)| Arc::clone(array)).collect();
     if !arrays.iter().all(|array| array.data_type().is_primitive()) {
         let sizes = spread_bytes_by_row(&arrays, rows).into_iter().enumerate();
-        let mut large = sizes.filter(|(_, bytes)| *bytes > PARTITION_KEY_BYTES);
+        let mut large = sizes.filter(|(_, bytes)| !fits(*bytes));
         large.try_for_each(|(row, _)| check_name(table, name_bytes(&keys, row)))?;
     }
     Ok(env.memory.reserve(metered::encoding_bytes(&arrays))?)
 }
 
+fn fits(bytes: u64) -> bool {
+    bytes <= PARTITION_KEY_BYTES
+}
+
 /// Refuses (131) a new row whose values in the partition key have too many bytes as a text.
-pub(super) fn check_name(table: &TableSchema, bytes: u64) -> Result<()> {
-    if bytes <= PARTITION_KEY_BYTES {
+fn check_name(table: &TableSchema, bytes: u64) -> Result<()> {
+    if fits(bytes) {
         limits::seen::PARTITION_KEY_BYTES.note(bytes);
         return Ok(());
     }
@@ -137,11 +146,11 @@ fn name_bytes(keys: &[(ArrayRef, Type)], row: usize) -> u64 {
     given.map(|(array, ty)| text_bytes(array.as_ref(), ty, 0, row..row + 1)).sum()
 }
 
-/// The same for all rows of a stored batch, or for none where the key has only numbers and times.
-pub(super) fn name_bytes_by_row(table: &TableSchema, batch: &Batch) -> Result<Vec<u64>> {
+/// Where some rows of a stored batch have too long a key: the error (131) of the first, and which rows are good.
+pub(super) fn long_keys(table: &TableSchema, batch: &Batch) -> Result<Option<(Error, BooleanBuffer)>> {
     let keys = table.partition_key.iter().filter_map(|id| table.column(*id).zip(batch.column(*id)));
     if keys.clone().all(|(_, own)| own.array.data_type().is_primitive()) {
-        return Ok(Vec::new());
+        return Ok(None);
     }
     let mut sums = vec![0; batch.rows];
     for (def, own) in keys {
@@ -155,7 +164,11 @@ pub(super) fn name_bytes_by_row(table: &TableSchema, batch: &Batch) -> Result<Ve
             *sum += at.and_then(|at| sizes.get(at)).copied().unwrap_or(0);
         }
     }
-    Ok(sums)
+    if check_name(table, sums.iter().copied().max().unwrap_or(0)).is_ok() {
+        return Ok(None);
+    }
+    let first = sums.iter().find_map(|bytes| check_name(table, *bytes).err());
+    Ok(first.map(|first| (first, sums.iter().map(|bytes| fits(*bytes)).collect())))
 }
 
 /// A column of the key, or of a dictionary the places of its distinct values.
