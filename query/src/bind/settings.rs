@@ -223,6 +223,11 @@ impl Binder<'_> {
         self.env.settings.get(setting) == Some("0") && self.settings().get(setting) == Some("0")
     }
 
+    /// Whether any setting is another than the statement's, which is seldom.
+    fn has_own_settings(&self) -> bool {
+        *self.settings() != self.env.settings
+    }
+
     /// Refuses other values of these settings than the statement has.
     fn as_of_statement(&self, inside: &Settings, names: &[&str]) -> Result<()> {
         let differs = |name: &&&str| {
@@ -247,12 +252,16 @@ impl Binder<'_> {
 
     /// The same for the settings by which texts are read and written. Stored definitions are spared: earlier builds took them.
     pub(super) fn has_settings_of_texts(&self, function: &str, args: &[Expr]) -> Result<()> {
+        if !self.has_own_settings() {
+            return Ok(());
+        }
         of_texts(function, args).iter().try_for_each(|names| self.as_of_statement(&self.settings(), names))
     }
 
     /// The same for the value of a CASE and what a WHEN compares it with.
     pub(super) fn has_settings_of_when(&self, value: &Expr, when: &Expr) -> Result<()> {
-        if reads_compared_time(value, when) { self.as_of_statement(&self.settings(), OF_TIMES) } else { Ok(()) }
+        let may_differ = self.has_own_settings() && reads_compared_time(value, when);
+        if may_differ { self.as_of_statement(&self.settings(), OF_TIMES) } else { Ok(()) }
     }
 
     /// The settings inside of a query, and what they cut of its rows. `last`: its SETTINGS are those of a UNION, which cuts the rows.
