@@ -282,7 +282,7 @@ fn query_log(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let records = t.log.of(cx.session.tenant.tenant);
     let mut rows: Vec<_> = records.iter().flat_map(|r| happened(r).into_iter().map(|event| row(r, event))).collect();
     // In ClickHouse a query does not find itself either: its start is not flushed yet.
-    for r in running.into_iter().map(|p| p.record).filter(|r| *r.query_id != *cx.query_id) {
+    for r in running.into_iter().map(|p| p.record).filter(|r| *r.query_id != *cx.context.query_id) {
         let has_ended = records.iter().any(|ended| Arc::ptr_eq(&ended.counters, &r.counters));
         if !has_ended && super::log::wanted(&r) && happened(&r).contains(&1) {
             rows.push(row(&r, 1));

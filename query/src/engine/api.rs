@@ -429,9 +429,8 @@ pub struct SystemContext<'a> {
     /// The settings of the query that reads.
     pub settings: &'a super::Settings,
     pub engine: &'a crate::engine::Shared,
-    pub query_id: &'a str,
     pub cancel: &'a CancelToken,
-    /// For the patterns of Merge tables, which take the query's memory.
+    /// Has the query's id, and its memory for the patterns of Merge tables.
     pub context: &'a crate::func::EvalContext,
     /// Tables about which the query keeps no row: those need not be made.
     pub unwanted: &'a BTreeSet<TableRef>,

@@ -265,7 +265,6 @@ impl QueryEnv {
             session,
             settings,
             engine: shared,
-            query_id: &self.context.query_id,
             cancel,
             context: &self.context,
             unwanted: &NONE,
