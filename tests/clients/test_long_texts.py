@@ -1,6 +1,7 @@
 """Values that are small in memory and gigabytes as texts: by the names in their type, by digits and escapes, by the words of settings.
 Their rows go out in pieces, and what is too long for one is refused before it is made."""
 import json
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -102,6 +103,17 @@ def test_arrays_in_a_partition_key_ask_before_they_are_compared(small):
     small.query("CREATE TABLE t (a Array(UInt8)) ENGINE = MergeTree PARTITION BY a ORDER BY ()")
     row = b"\xd8\x04" + bytes(600)
     refused(small, "INSERT INTO t FORMAT RowBinary", body=row * 20_000, max_memory_usage=150 << 20)
+
+
+def test_stored_partition_keys_are_compared_within_the_memory(own):
+    server = own("--memory", "256MiB").start()
+    server.query("CREATE TABLE t (n UInt16, a Array(UInt8)) ENGINE = ReplacingMergeTree PARTITION BY a ORDER BY n")
+    for first in (0, 5000):
+        server.query("INSERT INTO t FORMAT RowBinary", body=b"".join(n.to_bytes(2, "little") + b"\xd8\x04" + bytes(600) for n in range(first, first + 5000)))
+    # A small table that folds is read in the order of its partitions.
+    with ThreadPoolExecutor(4) as pool:
+        assert [len(rows.split()) for rows in pool.map(server.query, ["SELECT n FROM t"] * 4)] == [10_000] * 4
+    assert server.peak_mib() < 256 * 5 // 4
 
 
 def test_a_parameter_has_no_endless_name(small):

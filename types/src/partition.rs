@@ -1,5 +1,7 @@
 //! Names of a table's partitions.
 
+use crate::limits::PARTITION_KEY_BYTES;
+use crate::schema::TableSchema;
 use crate::text::{TextOptions, parse_value, to_text};
 use crate::value::{Value, array_of, value_at};
 use crate::{Code, Error, PartId, Result, Type};
@@ -7,6 +9,16 @@ use crate::{Code, Error, PartId, Result, Type};
 const NULL: &str = "ᴺᵁᴸᴸ";
 /// Stands in a name before the exact values.
 const EXACTLY: char = '\u{1f}';
+
+/// Of how many rows the keys are compared at once: so few that they need no memory of the budget. An item of an array takes some 20
+/// bytes then, and a value that rows share is copied for each.
+pub fn rows_at_once(table: &TableSchema) -> usize {
+    /// Of their texts.
+    const BYTES: u64 = 1 << 20;
+    const OF_NUMBERS: usize = 1 << 16;
+    let are_numbers = table.partition_types().iter().all(|ty| ty.carrier().is_primitive());
+    if are_numbers { OF_NUMBERS } else { (BYTES / PARTITION_KEY_BYTES) as usize }
+}
 
 /// The name of the partition that has these values in its key, as [`value_at`] gives them: no other has the same. It is what
 /// ClickHouse shows (`2030-01-01`, `(203001,'a')`); where other values look alike (an hour that comes twice, bytes that are no UTF-8),

@@ -70,10 +70,11 @@ pub(super) fn note(env: &QueryEnv, made: Made, written: &[Written]) {
 /// The partitions of rows that a table has in memory, by their names.
 pub fn partitions_of(table: &TableSchema, batches: &[Batch], now: UnixNanos) -> Result<Vec<Came>> {
     let mut all: BTreeMap<Arc<str>, Came> = BTreeMap::new();
+    // The carriers of a key have a shared map once for each row.
+    let step = olly_types::partition::rows_at_once(table);
     for batch in batches {
-        // So few at a time that their keys need no memory of the budget.
-        for at in (0..batch.rows).step_by(SMALL) {
-            let rows = SMALL.min(batch.rows - at);
+        for at in (0..batch.rows).step_by(step) {
+            let rows = step.min(batch.rows - at);
             let columns = batch.columns.iter().map(|c| BatchColumn { id: c.id, array: c.array.slice(at, rows) });
             for one in partitions(table, &Batch { rows, columns: columns.collect() }, now)? {
                 all.entry(Arc::clone(&one.partition)).and_modify(|own| own.add(&one)).or_insert(one);

@@ -7,14 +7,18 @@
 //! refuses single rows, and has them in stored form: [`long_keys`] measures each, and a shared value once.
 
 use crate::exec::QueryEnv;
-use crate::expr::metered;
 use crate::expr::metered::value_at;
-use arrow::array::{Array, ArrayRef, AsArray};
+use crate::expr::{internal, metered};
+use arrow::array::{Array, ArrayRef, AsArray, UInt32Array};
 use arrow::buffer::BooleanBuffer;
 use arrow::datatypes::UInt32Type;
-use olly_types::batch::{Batch, dictionary_of, is_interned, spread_bytes_by_row, to_carrier, value_bytes};
+use olly_types::batch::{
+    Batch, dictionary_of, has_dictionary, is_interned, spread_bytes_by_row, to_carrier, value_bytes,
+    with_short_dictionaries,
+};
 use olly_types::budget::Reservation;
 use olly_types::limits::PARTITION_KEY_BYTES;
+use olly_types::partition::rows_at_once;
 use olly_types::schema::TableSchema;
 use olly_types::text::text_bytes;
 use olly_types::{Code, ColumnId, Error, Result, Type, Value, limits};
@@ -43,15 +47,22 @@ impl Touched {
             return Ok(Touched { keys, firsts: (0..rows.min(1)).collect(), of_rows: vec![0; rows] });
         }
         let arrays = keys.iter().map(|(array, ty)| comparable(array, ty)).collect::<Result<Vec<_>>>()?;
-        let values = metered::keys(&arrays)?;
-        let (mut firsts, mut numbers) = (Vec::new(), HashMap::new());
-        let number = |row: usize| {
-            *numbers.entry(values.row(row).data()).or_insert_with(|| {
-                firsts.push(row);
-                firsts.len() as u32 - 1
-            })
-        };
-        let of_rows = (0..rows).map(number).collect();
+        let (mut firsts, mut of_rows) = (Vec::new(), Vec::with_capacity(rows));
+        let mut numbers: HashMap<Vec<u8>, u32> = HashMap::new();
+        let step = rows_at_once(table);
+        for at in (0..rows).step_by(step) {
+            let some = arrays.iter().map(|array| some_rows(array, at, step.min(rows - at)));
+            let values = metered::keys(&some.collect::<Result<Vec<_>>>()?)?;
+            for value in &values {
+                let next = firsts.len() as u32;
+                let number = numbers.get(value.data()).copied().unwrap_or(next);
+                if number == next {
+                    numbers.insert(value.data().to_vec(), next);
+                    firsts.push(of_rows.len());
+                }
+                of_rows.push(number);
+            }
+        }
         Ok(Touched { keys, firsts, of_rows })
     }
 
@@ -102,8 +113,7 @@ impl Touched {
 }
 
 /// Refuses rows whose values in the partition key are too long (131), and gives the memory in which its tuples, arrays and maps are
-/// compared, where no two rows share a value (241). A flush needs them so, and cannot refuse: it would end the process, at each start
-/// again.
+/// compared, where no two rows share a value and each is a partition of its own (241).
 pub(super) fn check_keys(
     env: &QueryEnv,
     table: &TableSchema,
@@ -169,6 +179,15 @@ pub(super) fn long_keys(table: &TableSchema, batch: &Batch) -> Result<Option<(Er
     }
     let first = sums.iter().find_map(|bytes| check_name(table, *bytes).err());
     Ok(first.map(|first| (first, sums.iter().map(|bytes| fits(*bytes)).collect())))
+}
+
+/// So many rows from one on. The row format is made of all values of a dictionary, however few the rows.
+fn some_rows(array: &ArrayRef, at: usize, rows: usize) -> Result<ArrayRef> {
+    if !has_dictionary(array.data_type()) {
+        return Ok(array.slice(at, rows));
+    }
+    let picks = UInt32Array::from_iter_values((at..at + rows).map(|row| row as u32));
+    with_short_dictionaries(&metered::take(array, &picks).map_err(internal)?)
 }
 
 /// A column of the key, or of a dictionary the places of its distinct values.

@@ -220,12 +220,17 @@ fn partitions(
         }
         return Ok(out);
     }
-    for (b, batch) in spec.batches.iter().enumerate() {
+    let step = olly_types::partition::rows_at_once(spec.schema);
+    let stretches = spec.batches.iter().enumerate().flat_map(|(b, batch)| {
+        let all = batch.batch.rows;
+        (0..all).step_by(step).map(move |first| (b, first, step.min(all - first)))
+    });
+    for (b, first, count) in stretches {
         let mut arrays: Vec<ArrayRef> = Vec::with_capacity(key.len());
         let mut flat = Vec::with_capacity(key.len());
         for (i, def) in &key {
             let Some(source) = columns.get(*i).and_then(|c| c.get(b)) else { continue };
-            let array = crate::part::access::read(source, &def.ty, &Access::Whole)?;
+            let array = crate::part::access::read(&source.slice(first, count), &def.ty, &Access::Whole)?;
             flat.push(source::spread_maps(&array)?);
             arrays.push(array);
         }
@@ -233,7 +238,7 @@ fn partitions(
         let converter = RowConverter::new(fields).map_err(arrow)?;
         let rows = converter.convert_columns(&flat).map_err(arrow)?;
         let mut last: Option<Vec<u8>> = None;
-        for r in 0..batch.batch.rows {
+        for r in 0..count {
             let bytes = rows.row(r);
             if last.as_deref() != Some(bytes.data()) {
                 last = Some(bytes.data().to_vec());
@@ -254,7 +259,7 @@ fn partitions(
             if partition.batches.last() != Some(&(b as u32)) {
                 partition.batches.push(b as u32);
             }
-            partition.places.push((b as u32, r as u32));
+            partition.places.push((b as u32, (first + r) as u32));
         }
     }
     Ok(out)

@@ -254,18 +254,22 @@ pub(crate) fn spread_maps(array: &ArrayRef) -> Result<ArrayRef> {
     match array.data_type() {
         DataType::Map(..) => {
             let m = array.as_map();
-            let columns = vec![spread_maps(m.keys())?, spread_maps(m.values())?];
+            // A slice has the items of all rows.
+            let (keys, offsets) = batch::trimmed(m.keys(), m.offsets());
+            let (values, _) = batch::trimmed(m.values(), m.offsets());
+            let columns = vec![spread_maps(&keys)?, spread_maps(&values)?];
             let fields: Fields =
                 columns.iter().map(|c| Field::new("f", c.data_type().clone(), true)).collect::<Vec<_>>().into();
             let pairs: ArrayRef = Arc::new(StructArray::try_new(fields, columns, None).map_err(arrow)?);
             let field = Arc::new(Field::new("item", pairs.data_type().clone(), true));
-            Ok(Arc::new(ListArray::try_new(field, m.offsets().clone(), pairs, None).map_err(arrow)?))
+            Ok(Arc::new(ListArray::try_new(field, offsets, pairs, None).map_err(arrow)?))
         }
         DataType::List(_) => {
             let l = array.as_list::<i32>();
-            let items = spread_maps(l.values())?;
+            let (items, offsets) = batch::trimmed(l.values(), l.offsets());
+            let items = spread_maps(&items)?;
             let field = Arc::new(Field::new("item", items.data_type().clone(), true));
-            Ok(Arc::new(ListArray::try_new(field, l.offsets().clone(), items, l.nulls().cloned()).map_err(arrow)?))
+            Ok(Arc::new(ListArray::try_new(field, offsets, items, l.nulls().cloned()).map_err(arrow)?))
         }
         DataType::Struct(_) => {
             let s = array.as_struct();
