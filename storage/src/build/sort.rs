@@ -8,7 +8,7 @@
 use crate::error::{Error, Result, arrow};
 use crate::part::column::Place;
 use crate::part::intern::address;
-use crate::part::source::{NULL, Source};
+use crate::part::source::{NULL, Source, missing_bytes};
 use arrow::array::{ArrayRef, UInt32Array, UInt64Array};
 use arrow::datatypes::DataType;
 use arrow::row::{RowConverter, Rows, SortField};
@@ -69,16 +69,19 @@ impl Keys {
     /// How many of `rows` rows from `first` on have keys that fit into [`KEY_BYTES`]. A shared value counts for each row.
     pub fn fitting(&self, sources: &[Source], first: usize, rows: usize) -> usize {
         let copied = self.columns.iter().zip(&self.ranks).filter_map(|(column, ranks)| match (column, ranks) {
-            (KeyColumn::Stored(i, _), None) => sources.get(*i),
+            (KeyColumn::Stored(i, ty), None) => Some((sources.get(*i)?, ty)),
             _ => None,
         });
-        let copied: Vec<&Source> = copied.collect();
-        let bytes = |source: &Source, from: usize, to: usize| match source {
+        let copied: Vec<(&Source, &Type)> = copied.collect();
+        let bytes = |source: &Source, ty: &Type, from: usize, to: usize| match source {
             Source::Plain(array) => spread_bytes(&**array, from, to),
             Source::Dict { codes, values } => coded_bytes(&**values, codes.get(from..to).unwrap_or_default()),
-            Source::Map(_) | Source::Missing(_) => 0,
+            Source::Map(_) => 0,
+            Source::Missing(_) => (to - from) as u64 * missing_bytes(ty),
         };
-        fitting_rows(rows, KEY_BYTES, |from, to| copied.iter().map(|s| bytes(s, first + from, first + to)).sum::<u64>())
+        fitting_rows(rows, KEY_BYTES, |from, to| {
+            copied.iter().map(|(s, ty)| bytes(s, ty, first + from, first + to)).sum::<u64>()
+        })
     }
 
     /// Keys of the rows of one batch: `sources` by stored column.
@@ -235,5 +238,19 @@ fn by_entries<'a, const WORDS: usize>(
     }
     for (place, entry) in places.iter_mut().zip(entries) {
         *place = entry.place;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_wide_key_that_a_part_has_not_is_made_for_few_rows_at_once() {
+        let fitting = |width: u32| {
+            let keys = Keys { columns: vec![KeyColumn::Stored(0, Type::FixedString(width))], ranks: vec![None] };
+            keys.fitting(&[Source::Missing(8192)], 0, 8192)
+        };
+        assert_eq!((fitting(16), fitting(1 << 14)), (8192, 128));
     }
 }
