@@ -117,6 +117,10 @@ def test_a_wide_pattern_finds_its_matches_in_a_long_text(small, call, wanted):
 
 def test_an_automaton_is_asked_for(small):
     refused(small, "SELECT multiSearchAny(materialize('a'), arrayMap(x -> repeat(toString(x), 1000), range(2000)))")
+    # Few and short needles get a table for each of their bytes.
+    sql = "SELECT multiSearchAny(materialize('a'), arrayMap(x -> arrayStringConcat(arrayMap(y -> char(cityHash64(x, y) % 256), range(256))), range(100)))"
+    assert small.query(sql) == "0\n"
+    refused(small, sql, max_memory_usage=16 << 20)
 
 
 @pytest.mark.parametrize("needles", [

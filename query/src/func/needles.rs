@@ -196,6 +196,12 @@ const TABLE_BYTES: usize = 3 << 10;
 /// The longest needle for a DFA, which is built in time by the square of that.
 const LONGEST_IN_DFA: usize = 256;
 
+/// The most needles for a DFA: for more the library builds none.
+const MOST_IN_DFA: usize = 100;
+
+/// Bytes that a DFA takes besides for each of its needles', at most: a state with a successor for each byte.
+const STATE_BYTES: usize = 1 << 10;
+
 /// The needles that end with no other one, in order: where one of the rest is found, one of these is too. Each state of an
 /// automaton lists all needles that end there, and of these that is one at most.
 fn deciding(mut needles: Vec<Vec<u8>>) -> Vec<Vec<u8>> {
@@ -218,9 +224,11 @@ fn any(call: &Call<'_>, letters: Letters) -> Result<ArrayRef> {
     let ascii = letters.any_case && !letters.utf8;
     let sought = deciding(needles(call, letters)?.into_iter().flatten().collect());
     let tables = sought.chunk_by(|a, b| a.get(..2) == b.get(..2)).count();
-    metered::ask(sought.iter().map(Vec::len).sum::<usize>() * AUTOMATON_BYTES + tables * TABLE_BYTES)?;
+    let is_dfa = sought.len() <= MOST_IN_DFA && sought.iter().all(|needle| needle.len() <= LONGEST_IN_DFA);
+    let each = AUTOMATON_BYTES + if is_dfa { STATE_BYTES } else { 0 };
+    metered::ask(sought.iter().map(Vec::len).sum::<usize>() * each + tables * TABLE_BYTES)?;
     let automaton = AhoCorasick::builder()
-        .kind(sought.iter().any(|needle| needle.len() > LONGEST_IN_DFA).then_some(AhoCorasickKind::ContiguousNFA))
+        .kind((!is_dfa).then_some(AhoCorasickKind::ContiguousNFA))
         .ascii_case_insensitive(ascii)
         .dense_depth(2)
         .build(sought)
