@@ -2,7 +2,8 @@
 //!
 //! Inside of an alias' expression its own name is the column, and so are those of the aliases that led to it. What an alias means
 //! to others is settled where the first of them asks, and ClickHouse binds the list before all other clauses; so does
-//! [`Binder::settle_aliases`], and every clause finds in the cache what the list has left there.
+//! [`Binder::settle_aliases`], and every clause finds in the cache what the list has left there. Each lambda settles them anew,
+//! with a cache of its own.
 
 use super::{Binder, Scope};
 use crate::sql::ast;
@@ -15,8 +16,8 @@ impl Binder<'_> {
     /// Binds the list ahead of all other clauses if some aliases need each other.
     ///
     /// # Errors
-    /// 48 where the list has an arrayJoin: their order is another one. So it is for a lambda that names several of them, where
-    /// ClickHouse settles them once more, in its own way.
+    /// 48 where the list has an arrayJoin: their order is another one. So it is for a new view with a lambda that names several of them,
+    /// which its stored text would not settle (see [`Scope::lambdas_settle`]).
     pub(super) fn settle_aliases<'q>(&self, sel: &'q ast::Select, s: &mut Scope<'q>) -> Result<()> {
         let is_column =
             |name: &str| s.sources.iter().flat_map(|t| &t.columns).filter(|c| *c.name == *name).count() == 1;
@@ -26,9 +27,10 @@ impl Binder<'_> {
         if cycle.is_empty() {
             return Ok(());
         }
-        if !s.is_stored && has_lambda_of_several(sel, &cycle, &s.aliases) {
+        if self.defines_view.get() && !s.is_stored && has_lambda_of_several(sel, &cycle, &s.aliases) {
             let all = cycle.join(", ");
-            let what = format!("a lambda with several aliases that name each other ({all}; call none as a column)");
+            let what =
+                format!("in a view a lambda with several aliases that name each other ({all}; call none as a column)");
             return Err(Error::unsupported(what));
         }
         s.cyclic = true;
@@ -41,6 +43,19 @@ impl Binder<'_> {
             return Err(Error::unsupported(format!("aliases that name each other ({})", cycle.join(", "))));
         }
         Ok(())
+    }
+}
+
+impl Scope<'_> {
+    /// Whether each lambda has a cache of its own. In stored texts it has none, and binds an alias wherever it names it.
+    pub(super) fn lambdas_settle(&self) -> bool {
+        self.cyclic && !self.is_stored
+    }
+
+    /// Whether the name that is looked for in a lambda goes by that cache. As in ClickHouse, the `x` of `x AS b` does not.
+    pub(super) fn is_settled_in_lambda(&self) -> bool {
+        let open = || self.resolving.last().and_then(|name| self.aliases.get(name));
+        self.lambdas_settle() && open().is_none_or(|e| !matches!(e.kind, ast::ExprKind::Identifier(_)))
     }
 }
 

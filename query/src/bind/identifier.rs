@@ -353,9 +353,10 @@ impl Scope<'_> {
         self.resolving.iter().chain(&self.inside).any(|name| name == alias)
     }
 
-    /// Whether an alias means here what it means in the rest of the query.
+    /// Whether an alias means here what the cache has of it.
     fn shares_aliases(&self) -> bool {
-        !self.plain && self.lambdas.is_empty() && self.lets.is_empty() && (!self.in_aggregate || self.cyclic)
+        let is_outside = self.lambdas.is_empty() && self.lets.is_empty();
+        !self.plain && (is_outside || self.is_settled_in_lambda()) && (!self.in_aggregate || self.cyclic)
     }
 
     /// Whether an alias of this query is made of a name of a query around that is being bound. That cannot mean the alias in turn: in

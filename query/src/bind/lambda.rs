@@ -205,7 +205,11 @@ impl Binder<'_> {
         for (name, e) in &own {
             s.aliases.insert(name.to_string(), e);
         }
+        let around = s.lambdas_settle().then(|| std::mem::take(&mut s.cache));
         let body = self.expr(&l.body, s);
+        if let Some(cache) = around {
+            s.cache = cache;
+        }
         for (name, _) in &own {
             s.aliases.remove(*name);
         }

@@ -1,18 +1,12 @@
--- In a lambda ClickHouse settles such aliases once more: the second that it names may be the column, or be computed twice.
+-- Each lambda settles such aliases once more: the second that it names may be the column, or be computed twice.
 CREATE TABLE t (a UInt64, b UInt64) ENGINE = Memory;
 INSERT INTO t VALUES (1, 10);
--- ours: a lambda with several aliases that name each other
 WITH b * 2 AS x SELECT x AS b, arrayMap(i -> (x, b), [1]) AS v FROM t;
--- ours: a lambda with several aliases that name each other
 WITH b * 2 AS x SELECT x AS b, arrayMap(i -> (b, x), [1]) AS v FROM t;
--- ours: a lambda with several aliases that name each other
 SELECT a + 1 AS b, b + 100 AS a FROM t WHERE arrayExists(i -> a > b, [1]);
--- ours: a lambda with several aliases that name each other
 WITH arrayMap(i -> arrayMap(j -> a + b, [1]), [1]) AS v SELECT a + 1 AS b, b + 100 AS a, v FROM t;
 -- Through another alias.
--- ours: a lambda with several aliases that name each other
 WITH b * 2 AS x SELECT x AS b, x + b AS y, arrayMap(i -> y, [1]) AS v FROM t;
--- ours: a lambda with several aliases that name each other
 SELECT a + 1 AS b, b + 100 AS a, b + a AS y, y * 2 AS z, arrayMap(i -> z, [1]) AS v FROM t;
 -- Each lambda names one.
 WITH b * 2 AS x SELECT x AS b, x + a AS y, arrayMap(i -> y, [1]) AS v FROM t;
