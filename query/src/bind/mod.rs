@@ -109,6 +109,7 @@ pub(crate) use behind::{query_of, view_query_with};
 pub use call::{as_call_of, call, call_named, cast, coerce, element, elements};
 pub(crate) use case::distinct_elements;
 pub(crate) use created::as_written_now;
+pub(crate) use expr::aggregate_name;
 pub(crate) use files::NamedFile;
 pub(crate) use folded::constant;
 pub use hints::hint;

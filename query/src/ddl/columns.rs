@@ -2,12 +2,13 @@
 
 use super::codecs::codec_of;
 use super::readers::{in_declared_key, is_named, reads_column};
+use crate::agg::combinator::is_aggregate;
 use crate::agg::combinator::state::{checked, holds_its_results};
-use crate::bind::{Binder, cast, visible};
+use crate::bind::{Binder, aggregate_name, cast, visible};
 use crate::exec::QueryEnv;
 use crate::sql::display::format_expr;
 use crate::sql::rewrite::{columns_read, expand_aliases, expanded, is_within, qualify_part};
-use crate::sql::walk::for_each_child;
+use crate::sql::walk::{find_call, for_each_child};
 use crate::sql::{ast, expression_of};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::text::Zone;
@@ -363,6 +364,14 @@ pub(super) fn check_calls<'e>(
 /// change those of its columns, and what SHOW CREATE prints then must still make the table.
 fn may_be_assumed(t: &TableSchema, e: &ast::Expr, error: Error) -> Result<()> {
     of_one_row(e, "A constraint", Code::NotImplemented, Code::IncorrectQuery)?;
+    // Binding may have ended before it came to one.
+    let aggregates = |f: &ast::FunctionCall| {
+        f.over.is_none() && crate::func::registry::find(&f.name).is_none() && is_aggregate(&aggregate_name(f))
+    };
+    if let Some(f) = find_call(e, &aggregates) {
+        let text = format!("Aggregate function {} is found in a constraint", f.name);
+        return Err(Error::new(Code::IllegalAggregation, text));
+    }
     if error.is_cut_short() || matches!(error.code, Code::UnknownIdentifier | Code::IllegalAggregation) {
         return Err(error);
     }
