@@ -1,6 +1,7 @@
 //! FROM: tables, subqueries, table functions and joins.
 
 use super::names::Subqueries;
+use super::readers::is_read_once;
 use super::twins::identified;
 use super::{Binder, Outer, Scope, Source, SourceColumn, Target};
 use crate::bind::Clause;
@@ -134,7 +135,9 @@ impl<'a> Binder<'a> {
                         let (name, here) = (&name.name.value, self.settings.replace(Rc::clone(&cte.settings)));
                         let alias = alias.or_else(|| Some(name.clone()));
                         let inside = outer.inside(name);
-                        let query = || match cte.materialized && !cte.is_read_once {
+                        // With one reader it is a plain CTE, as in ClickHouse.
+                        let is_shared = cte.materialized && outer.statement.is_none_or(|all| !is_read_once(all, name));
+                        let query = || match is_shared {
                             true => self.materialized(cte.query, &inside),
                             false => self.query(cte.query, &inside),
                         };
@@ -150,7 +153,7 @@ impl<'a> Binder<'a> {
                         self.settings.replace(here);
                         let (plan, source) = bound?;
                         // Each reader would draw anew. In ClickHouse scalar subqueries and views do, and others do not.
-                        if cte.materialized && plan.may_vary() {
+                        if is_shared && plan.may_vary() {
                             return Err(Error::unsupported("a MATERIALIZED query of WITH with random functions"));
                         }
                         (plan, Source { cte: Some(name.clone()), ..source })

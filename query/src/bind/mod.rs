@@ -63,6 +63,7 @@ pub mod parameterized;
 mod partners;
 mod position;
 mod random;
+mod readers;
 mod recursive;
 mod refused_calls;
 mod replace;
@@ -355,6 +356,9 @@ impl<'a> Binder<'a> {
             return Err(Error::new(Code::TooDeepSubqueries, text));
         }
         self.work.add(self.env, QUERY_NODES)?;
+        let outermost =
+            outer.statement.is_none().then(|| Rc::new(Outer { statement: Some(query), ..Outer::clone(outer) }));
+        let outer = outermost.as_ref().unwrap_or(outer);
         let (inside, cut) = self.settings_of(query, last)?;
         let outside = self.settings.replace(inside);
         self.depth.set(self.depth.get() + 1);
@@ -405,6 +409,8 @@ pub(crate) fn visible<'c>(columns: impl IntoIterator<Item = &'c olly_types::sche
 /// What subqueries see of the queries around them.
 #[derive(Clone, Default)]
 pub struct Outer<'q> {
+    /// The outermost of them, in which all readers of the CTEs stand.
+    statement: Option<&'q ast::Query>,
     ctes: HashMap<String, Rc<Cte<'q>>>,
     /// Expressions of WITH, each with what was before it and may have the same name. They mean what they say where they are used.
     with: HashMap<String, (&'q ast::Expr, Rc<Outer<'q>>)>,
@@ -436,8 +442,6 @@ pub(crate) struct Cte<'q> {
     recursive: bool,
     /// All its readers are to get the same rows.
     materialized: bool,
-    /// Of such a one, that it is sure to have one reader: its rows need not be held.
-    is_read_once: bool,
     /// What it means to itself.
     rows: Option<recursive::Rows>,
 }

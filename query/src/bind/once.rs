@@ -9,7 +9,7 @@ use super::{Binder, Outer, constant_columns, marks};
 use crate::exec::limits::Counted;
 use crate::plan::{AggCall, Bound, Col, ColId, Join, Made, Output, Plan};
 use crate::sql::ast;
-use crate::sql::walk::first_select;
+use crate::sql::walk::is_new;
 use olly_types::Result;
 use olly_types::batch::value_bytes;
 use std::collections::BTreeSet;
@@ -69,8 +69,7 @@ impl Binder<'_> {
     pub(super) fn materialized(&self, query: &ast::Query, outer: &Rc<Outer<'_>>) -> Result<Bound> {
         let asked = self.aliases_asked.get();
         let bound = self.query(query, outer)?;
-        let is_stored = first_select(query).from.as_ref().is_some_and(|from| from.is_stored);
-        if is_stored || self.describes.get() || bound.plan.may_vary() || is_repeatable(&bound.plan) {
+        if !is_new(query) || self.describes.get() || bound.plan.may_vary() || is_repeatable(&bound.plan) {
             return Ok(bound);
         }
         // A reader in a subquery has more aliases around it, which count only if they were looked for.

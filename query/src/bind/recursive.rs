@@ -4,12 +4,13 @@
 //! of the rows of the step before, until they make none. Invariant: the rows are held of the query's memory; where there are more
 //! steps than max_recursive_cte_evaluation_depth, or a later one fails, the query ends with an error once it has read the rows that there are.
 
+use super::readers::reads;
 use super::{Binder, Cte, Outer, Source, SourceColumn, Target};
 use crate::exec::limits::Counted;
 use crate::expr::Expr;
 use crate::plan::{Bound, Col, Made, Output, Plan};
 use crate::sql::ast;
-use crate::sql::walk::{first_select, for_each_child};
+use crate::sql::walk::is_new;
 use crate::typing::{are_equal, common_type};
 use olly_types::batch::value_bytes;
 use olly_types::{Code, Error, Result, Type};
@@ -190,11 +191,6 @@ fn with_rows<'q>(outer: &Outer<'q>, name: &str, cte: &Cte<'q>, rows: Rows) -> Rc
     Rc::new(outer)
 }
 
-/// Whether a query with FROM is no part of a stored text.
-fn is_new(query: &ast::Query) -> bool {
-    first_select(query).from.as_ref().is_some_and(|from| !from.is_stored)
-}
-
 fn counts_rows(e: &Expr) -> bool {
     e.call("rowNumberInAllBlocks").is_some() || e.children().iter().any(counts_rows)
 }
@@ -207,68 +203,4 @@ pub(super) fn reads_no_step(query: &ast::Query, outer: &Outer<'_>) -> Result<()>
         ))),
         None => Ok(()),
     }
-}
-
-/// Whether a query, or one within it, reads a table of this name.
-fn reads(query: &ast::Query, name: &str) -> bool {
-    match query {
-        ast::Query::Set(chain) => reads(&chain.first, name) || chain.rest.iter().any(|(_, q)| reads(q, name)),
-        ast::Query::Select(select) => !readers_in_from(select, name).is_empty() || reads_elsewhere(select, name),
-    }
-}
-
-/// Whether a SELECT is sure to read a table of this name once: in its FROM, or in that of a subquery there.
-pub(super) fn reads_once(select: &ast::Select, name: &str) -> bool {
-    let is_once = match readers_in_from(select, name).as_slice() {
-        [ast::TableExprKind::Table(_)] => true,
-        [ast::TableExprKind::Subquery(ast::Query::Select(inner))] => reads_once(inner, name),
-        _ => false,
-    };
-    is_once && !reads_elsewhere(select, name)
-}
-
-/// The tables of a FROM that have this name, or read one that has it.
-fn readers_in_from<'q>(select: &'q ast::Select, name: &str) -> Vec<&'q ast::TableExprKind> {
-    let Some(from) = &select.from else { return Vec::new() };
-    let mut tables = vec![&from.first.kind];
-    for element in &from.rest {
-        if let ast::FromElement::Join(join) = element {
-            tables.push(&join.table.kind);
-        }
-    }
-    tables.retain(|table| match table {
-        ast::TableExprKind::Table(t) => t.database.is_none() && t.name.value == name,
-        ast::TableExprKind::Subquery(q) => reads(q, name),
-        ast::TableExprKind::Function(f) => f.args.iter().any(|e| expr_reads(e, name)),
-    });
-    tables
-}
-
-/// Whether the WITH of a SELECT or one of its expressions reads a table of this name.
-fn reads_elsewhere(select: &ast::Select, name: &str) -> bool {
-    let ctes = select.with.iter().any(|item| match item {
-        ast::WithItem::Cte { query, .. } => reads(query, name),
-        ast::WithItem::Expr(e) => expr_reads(e, name),
-    });
-    let joins = select.from.iter().flat_map(|from| &from.rest).any(|element| match element {
-        ast::FromElement::Join(join) => matches!(&join.constraint, ast::JoinConstraint::On(e) if expr_reads(e, name)),
-        ast::FromElement::ArrayJoin(join) => join.exprs.iter().any(|e| expr_reads(e, name)),
-    });
-    ctes || joins || select.projection.iter().chain(crate::sql::walk::clauses(select)).any(|e| expr_reads(e, name))
-}
-
-fn expr_reads(e: &ast::Expr, name: &str) -> bool {
-    if let ast::ExprKind::Subquery(q) = &e.kind {
-        return reads(q, name);
-    }
-    if let ast::ExprKind::Function(f) = &e.kind
-        && crate::sql::rewrite::is_membership(&f.name)
-        && let [_, ast::Expr { kind: ast::ExprKind::Identifier(parts), .. }] = f.args.as_slice()
-        && matches!(parts.as_slice(), [table] if table.value == name)
-    {
-        return true;
-    }
-    let mut found = false;
-    for_each_child(e, &mut |child| found = found || expr_reads(child, name));
-    found
 }

@@ -107,3 +107,11 @@ pub fn first_select(query: &Query) -> &Select {
         Query::Set(chain) => first_select(&chain.first),
     }
 }
+
+/// Whether a query is sure to be no part of a stored text. One without FROM does not tell.
+pub fn is_new(query: &Query) -> bool {
+    match query {
+        Query::Select(select) => select.from.as_ref().is_some_and(|from| !from.is_stored),
+        Query::Set(chain) => is_new(&chain.first) || chain.rest.iter().any(|(_, query)| is_new(query)),
+    }
+}

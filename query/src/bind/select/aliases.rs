@@ -4,7 +4,6 @@ use super::{Binder, Outer, Scope};
 use crate::bind::Cte;
 use crate::bind::marks::joins_array;
 use crate::bind::names::Subqueries;
-use crate::bind::recursive::reads_once;
 use crate::bind::virtuals::{PLACES, is_virtual};
 use crate::sql::ast;
 use crate::sql::walk::for_each_child;
@@ -47,19 +46,7 @@ impl Binder<'_> {
                     seen.push(&name.value);
                     let subqueries = Subqueries::new(&current).in_query(query).saturating_add(1);
                     let (hides, settings) = (current.ctes.get(&name.value).cloned(), self.settings());
-                    // A query further in may be the first of a UNION, whose others see its WITH.
-                    let is_read_once = materialized && self.depth.get() == 1 && reads_once(select, &name.value);
-                    let cte = Cte {
-                        query,
-                        columns,
-                        hides,
-                        settings,
-                        subqueries,
-                        recursive,
-                        materialized,
-                        is_read_once,
-                        rows: None,
-                    };
+                    let cte = Cte { query, columns, hides, settings, subqueries, recursive, materialized, rows: None };
                     next.ctes.insert(name.value.clone(), Rc::new(cte));
                 }
                 ast::WithItem::Expr(e) => {
