@@ -153,7 +153,7 @@ impl<'a> Binder<'a> {
                         self.settings.replace(here);
                         let (plan, source) = bound?;
                         // Each reader would draw anew. In ClickHouse scalar subqueries and views do, and others do not.
-                        if is_shared && plan.may_vary() {
+                        if is_shared && plan.draws() {
                             return Err(Error::unsupported("a MATERIALIZED query of WITH with random functions"));
                         }
                         (plan, Source { cte: Some(name.clone()), ..source })

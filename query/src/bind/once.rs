@@ -69,7 +69,7 @@ impl Binder<'_> {
     pub(super) fn materialized(&self, query: &ast::Query, outer: &Rc<Outer<'_>>) -> Result<Bound> {
         let asked = self.aliases_asked.get();
         let bound = self.query(query, outer)?;
-        if !is_new(query) || self.describes.get() || bound.plan.may_vary() || is_repeatable(&bound.plan) {
+        if !is_new(query) || self.describes.get() || bound.plan.draws() || is_repeatable(&bound.plan) {
             return Ok(bound);
         }
         // A reader in a subquery has more aliases around it, which count only if they were looked for.

@@ -55,6 +55,11 @@ impl Plan {
         self.any(|own| matches!(own, Plan::Values { rows: 0, .. }))
     }
 
+    /// Whether its rows, or values in them, come by chance or from the clock.
+    pub fn draws(&self) -> bool {
+        self.any(Plan::is_random) || self.any_expr(&mut |e| e.has_random())
+    }
+
     /// Whether it may give other rows each time, although its tables stay as they are.
     pub fn may_vary(&self) -> bool {
         self.any(Plan::is_random) || self.any_expr(&mut |e| !e.deterministic())

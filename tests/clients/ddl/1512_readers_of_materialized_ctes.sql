@@ -13,3 +13,7 @@ WITH drawn AS MATERIALIZED (SELECT rand() AS x FROM numbers(3)) SELECT count() F
 SELECT * FROM (WITH few AS MATERIALIZED (SELECT id, intDiv(1, id - 1) AS fails FROM spans ORDER BY id LIMIT 3) SELECT count() FROM few UNION ALL SELECT count() FROM few);
 WITH few AS MATERIALIZED (SELECT id, intDiv(1, id - 1) AS fails FROM spans ORDER BY id LIMIT 3), ids AS (SELECT id FROM few) SELECT count() FROM ids AS a, ids AS b;
 WITH few AS MATERIALIZED (SELECT id, intDiv(1, id - 1) AS fails FROM spans ORDER BY id LIMIT 3), id IN (SELECT few.id FROM few) AS is_few SELECT count() FROM (SELECT id FROM spans WHERE is_few) AS a, (SELECT id FROM spans WHERE is_few) AS b;
+-- These are no random functions.
+WITH checked AS MATERIALIZED (SELECT id, throwIf(id > 100) AS fails FROM spans) SELECT count(), sum(a.fails) FROM checked AS a, checked AS b;
+WITH checked AS MATERIALIZED (SELECT id, throwIf(id = 1) AS fails FROM spans) SELECT count() FROM checked AS a, checked AS b;
+WITH placed AS MATERIALIZED (SELECT id, rowNumberInAllBlocks() AS n FROM spans) SELECT count() FROM placed AS a JOIN placed AS b USING (id, n);

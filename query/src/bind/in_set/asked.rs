@@ -9,7 +9,7 @@ use crate::bind::subquery::subquery_outer;
 use crate::bind::tuple_or_null::is_tuple_or_null;
 use crate::bind::{call_named, coerce};
 use crate::expr::{Expr, SharedSet, ValueSet};
-use crate::plan::{Bound, Plan};
+use crate::plan::Bound;
 use crate::sql::ast;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -38,11 +38,6 @@ pub(crate) struct Asked {
     /// Those of the left side, where what stands for NULL depends on them.
     apart: Vec<Type>,
     set: SharedSet,
-}
-
-/// Whether it gives other rows each time that it is asked.
-fn is_random(bound: &Bound) -> bool {
-    bound.plan.any(Plan::is_random) || bound.plan.any_expr(&mut |e| e.has_random())
 }
 
 impl Binder<'_> {
@@ -89,7 +84,7 @@ impl Binder<'_> {
         let Some(meaning) = meaning else { return self.set_of_query(left, bound, question, is_set, &mut Vec::new()) };
         let known = s.members.entry((meaning, of)).or_default();
         let before = known.len();
-        let must_be_known = before > 0 && !s.is_stored && is_random(&bound);
+        let must_be_known = before > 0 && !s.is_stored && bound.plan.draws();
         let found = self.set_of_query(left, bound, question, is_set, known)?;
         if must_be_known && known.len() > before {
             return Err(Error::unsupported("a random subquery behind several IN that need it in different types"));
