@@ -99,11 +99,7 @@ impl Binder<'_> {
                     format!("Recursive CTE '{name}' cannot be correlated"),
                 ));
             }
-            // Each step is a plan of its own, with its own count.
-            if again.iter().copied().any(is_new) && made.plan.any_expr(&mut counts_rows) {
-                let what = format!("rowNumberInAllBlocks in a step of the recursive CTE {name} (number its result)");
-                return Err(Error::unsupported(what));
-            }
+            counts_no_rows(&made.plan, name, cte)?;
             let wider = types.iter().zip(&made.columns).map(|(own, c)| {
                 common_type(&[own.clone(), c.ty.clone()]).map(|ty| if are_equal(own, &ty) { own.clone() } else { ty })
             });
@@ -193,6 +189,20 @@ fn with_rows<'q>(outer: &Outer<'q>, name: &str, cte: &Cte<'q>, rows: Rows) -> Rc
 
 fn counts_rows(e: &Expr) -> bool {
     e.call("rowNumberInAllBlocks").is_some() || e.children().iter().any(counts_rows)
+}
+
+/// Refuses `rowNumberInAllBlocks` in a plan of a step: each has its own count, where ClickHouse counts on.
+fn counts_no_rows(plan: &Plan, name: &str, cte: &Cte<'_>) -> Result<()> {
+    if is_new(cte.query) && plan.any_expr(&mut counts_rows) {
+        let what = format!("rowNumberInAllBlocks in a step of the recursive CTE {name} (number its result)");
+        return Err(Error::unsupported(what));
+    }
+    Ok(())
+}
+
+/// The same for a query behind IN, which each step around it asks anew.
+pub(super) fn counts_no_members(plan: &Plan, outer: &Outer<'_>) -> Result<()> {
+    outer.ctes.iter().filter(|(_, cte)| cte.rows.is_some()).try_for_each(|(name, cte)| counts_no_rows(plan, name, cte))
 }
 
 /// Refuses a scalar subquery or EXISTS over the rows of the step before: ClickHouse asks it once, before there are any.

@@ -5,6 +5,7 @@
 
 use super::kinds::{array_depth, is_numeric, is_whole, numbers_differ, same_moments, widened};
 use super::{Binder, Scope, listed, set_type};
+use crate::bind::recursive::counts_no_members;
 use crate::bind::subquery::subquery_outer;
 use crate::bind::tuple_or_null::is_tuple_or_null;
 use crate::bind::{call_named, coerce};
@@ -78,6 +79,7 @@ impl Binder<'_> {
         of: Members,
         s: &mut Scope<'_>,
     ) -> Result<Expr> {
+        counts_no_members(&bound.plan, &s.outer)?;
         let is_set = of == Members::Set;
         // What nobody runs has no members.
         let meaning = if self.is_idle.get() { None } else { self.meaning_beside(query, &subquery_outer(s), &s.lets) };
