@@ -188,7 +188,7 @@ impl Timings {
     #[inline]
     fn count(&mut self, time: u64, times: u64) -> isize {
         let time = time.min(LONGEST);
-        // Both wrap in ClickHouse, the sums below do not.
+        // Both wrap in ClickHouse.
         self.all = self.all.wrapping_add(times);
         let Some(count) = self.dense.get_mut(time as usize) else { return self.count_sparse(time, times) };
         *count = count.wrapping_add(times);
@@ -243,31 +243,28 @@ impl Timings {
 
     /// `counts`: its own, by ascending time.
     fn at(&self, counts: &[(u64, u64)], level: f64) -> f64 {
-        let rounds = self.rounds();
+        if counts.is_empty() {
+            return f64::NAN;
+        }
+        let (rounds, share) = (self.rounds(), self.all as f64 * level);
         // The place from 1: of the rounded ones the level is reached, of the others it is passed.
-        let place = if rounds {
-            (self.all as f64 * level).ceil() as u64
-        } else {
-            ((self.all as f64 * level) as u64 + 1).min(self.all)
-        };
-        let mut sum = 0u128;
-        let mut last_bin = None;
-        for &(time, count) in counts {
-            sum += u128::from(count);
-            last_bin = Some(time);
-            if sum >= u128::from(place) {
-                break;
-            }
+        let place = if rounds { share.ceil() } else { (share.floor() + 1.0).min(self.all as f64) };
+        let is_rounded = |time: u64| rounds && (SHORT..LONGEST).contains(&time);
+        let first_of_bin = |time: u64| if is_rounded(time) { time - time % STEP } else { time };
+        // As in ClickHouse the count of a bin wraps, and the sum of the bins is a float.
+        let mut sum = 0.0;
+        let found = counts.chunk_by(|a, b| first_of_bin(a.0) == first_of_bin(b.0)).find(|bin| {
+            let count = bin.iter().fold(0u64, |all, (_, count)| all.wrapping_add(*count));
+            sum += count as f64;
+            count > 0 && sum >= place
+        });
+        let time = found.and_then(|bin| bin.first()).map_or(LONGEST, |(time, _)| *time);
+        if !is_rounded(time) {
+            return time as f64;
         }
-        match last_bin {
-            None => f64::NAN,
-            Some(time) if !rounds || !(SHORT..LONGEST).contains(&time) => time as f64,
-            Some(time) => {
-                // A bin's value is off its middle by chance, so that not all of them are even.
-                let bin = (time - SHORT) / STEP;
-                (bin * STEP + SHORT + u64::from(wang_mix(bin)) % STEP) as f64 - (STEP / 2) as f64
-            }
-        }
+        // A bin's value is off its middle by chance, so that not all of them are even.
+        let bin = (time - SHORT) / STEP;
+        (bin * STEP + SHORT + u64::from(wang_mix(bin)) % STEP) as f64 - (STEP / 2) as f64
     }
 }
 
