@@ -270,6 +270,9 @@ impl<'a> Binder<'a> {
         if let Some(e) = self.without_idle_joins(function.name, &args, first, s)? {
             return Ok(e);
         }
+        if !f.form.is_stored() {
+            super::refused_calls::has_whole_key(function.name, &args)?;
+        }
         if let Some(e) = self.narrow(&f.name, &args, s)? {
             return Ok(e);
         }
@@ -408,7 +411,7 @@ impl<'a> Binder<'a> {
             && text.len() < *n as usize
             && s.sources.iter().any(stored)
         {
-            // Of a table's own map a shorter text means the key that it is filled up to.
+            // To stored texts a shorter one means the key that it is filled up to, where the map is a table's own.
             let key = super::cast(key.clone(), k.without_low_cardinality(), &self.env.context)?;
             return self.simple_call(name, vec![of.clone(), key]).map(Some);
         }

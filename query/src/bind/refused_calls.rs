@@ -266,6 +266,21 @@ fn is_key(function: &str, map: &Type, x: &Type) -> Result<()> {
     }
 }
 
+/// 48 for a constant that is shorter than the FixedStrings which are a map's keys. ClickHouse finds it only where its plan reads that
+/// one value from a table.
+pub(super) fn has_whole_key(function: &str, args: &[Expr]) -> Result<()> {
+    if let ("arrayElement" | "arrayElementOrNull", [map, key]) = (function, args)
+        && let Type::Map(keys, _) = map.ty.base()
+        && let (Type::FixedString(n), Some(Value::Bytes(text))) = (keys.base(), key.as_literal())
+        && text.len() < *n as usize
+        && map.as_literal().is_none()
+    {
+        let what = format!("a shorter key than a map of FixedString({n}) has (write toFixedString(key, {n}))");
+        return Err(Error::unsupported(what));
+    }
+    Ok(())
+}
+
 /// ClickHouse's mapUpdate compares keys whose bytes lie side by side.
 fn has_flat_keys(map: &Type) -> Result<()> {
     let Type::Map(key, _) = map else { return Ok(()) };
