@@ -217,6 +217,26 @@ fn read_for_view(view: &TableSchema, next: &TableSchema, columns: &[(String, Typ
     differs.then(|| Arc::new(front))
 }
 
+/// 48 where one of these `columns` is EPHEMERAL, and a column that is computed behind a Buffer table reads it: ClickHouse loses the
+/// value on the way, and computes by the default. So does a table that completes the rows here.
+fn needs_no_lost_value(to: &Destination, columns: &[(String, Type)]) -> Result<()> {
+    if !to.is_buffered || !to.completing.is_empty() {
+        return Ok(());
+    }
+    let is_given =
+        |c: &ColumnDef| c.default_kind == DefaultKind::Ephemeral && columns.iter().any(|(name, _)| **name == *c.name);
+    if !to.schema.columns.iter().any(is_given) {
+        return Ok(());
+    }
+    let arrives = |c: &ColumnDef| to.named.column_named(&c.name).is_some_and(ColumnDef::in_asterisk);
+    let computed = to.schema.declared_stored().filter(|c| !arrives(c)).filter_map(|c| c.default.as_deref());
+    let read = crate::ddl::inputs_beside(&to.schema, computed.collect(), arrives);
+    read.into_iter().find(|c| is_given(c)).map_or(Ok(()), |c| {
+        let what = format!("a value for the EPHEMERAL column {}, which is read behind a Buffer table,", c.name);
+        Err(Error::unsupported(what))
+    })
+}
+
 /// Runs or prepares an INSERT. `cut`: there is more data than `sql` holds, so none of it is read here.
 pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: bool) -> Result<Outcome> {
     // Of a table this is asked once it is known to be none of the session's.
@@ -245,6 +265,7 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
     let named = opened(&to.named);
     let listed = matches!(insert.columns, InsertColumns::List(_));
     let columns = target_columns(if listed { &named } else { &to.named }, &insert.columns, &env.context)?;
+    needs_no_lost_value(&to, &columns)?;
     // A session's table is in memory, where a full disk and merges are no hindrance.
     if !to.temporary {
         env.shared.proposer.patient_admission()?;
