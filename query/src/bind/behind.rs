@@ -125,6 +125,9 @@ impl<'a> Binder<'a> {
                 self.memory_source(&TableRows { schema: Arc::clone(schema), columns: Vec::new(), rows: 0 }, alias, name)
             }
             (engine, Some(_)) if matches!(engine, Engine::View | Engine::DictionaryTable) || engine.is_function() => {
+                if engine == Engine::View {
+                    self.may_read_view()?;
+                }
                 let named = readable(schema).filter(|c| is_read_by_name(schema, c));
                 let mut query = query_with_columns(schema, named)?;
                 // Of a view ClickHouse takes FINAL and SAMPLE, and does nothing; other functions are given them.
@@ -148,7 +151,7 @@ impl<'a> Binder<'a> {
                     }
                 }
                 let bind = || self.for_shard(shard, || self.indirectly(|| self.query(&query, &Rc::default())));
-                let mut bound = self.query_of_view(schema, bind)?;
+                let mut bound = self.stored_under(&self.settings(), || self.query_of_view(schema, bind))?;
                 self.last.set(is_unseen);
                 if engine == Engine::GenerateRandom {
                     super::table_function::drop_list(&mut bound);

@@ -5,6 +5,7 @@ use super::readers::is_read_once;
 use super::twins::identified;
 use super::{Binder, Outer, Scope, Source, SourceColumn, Target};
 use crate::bind::Clause;
+use crate::engine::Settings;
 use crate::exec::totals::TotalsBelow;
 use crate::expr::Expr;
 use crate::plan::{Bound, Col, Plan};
@@ -274,11 +275,33 @@ impl<'a> Binder<'a> {
     }
 }
 
+fn result_filter(settings: &Settings) -> Option<&str> {
+    settings.get("additional_result_filter").filter(|v| !v.is_empty())
+}
+
 impl Binder<'_> {
+    /// 48 under `additional_result_filter`, which ClickHouse applies to the rows of each plain view too. Stored texts that have this
+    /// setting keep their meaning.
+    pub(super) fn may_read_view(&self) -> Result<()> {
+        if result_filter(&self.settings()).is_none() || self.has_stored_filter.get() || self.loads.get() {
+            return Ok(());
+        }
+        Err(Error::unsupported("a view under additional_result_filter"))
+    }
+
+    /// Binds a stored text that is read under the settings `around`.
+    pub(crate) fn stored_under<T>(&self, around: &Settings, bind: impl FnOnce() -> T) -> T {
+        let before = self.has_stored_filter.get();
+        self.has_stored_filter.set(before || result_filter(around).is_none());
+        let bound = bind();
+        self.has_stored_filter.set(before);
+        bound
+    }
+
     /// A statement's result with the condition that the setting `additional_result_filter` is.
     pub(crate) fn result_filtered(&self, bound: Bound) -> Result<Bound> {
         let settings = self.settings();
-        let Some(text) = settings.get("additional_result_filter").filter(|v| !v.is_empty()) else { return Ok(bound) };
+        let Some(text) = result_filter(&settings) else { return Ok(bound) };
         if bound.totals.is_some() {
             // ClickHouse may exchange their columns.
             return Err(Error::unsupported("additional_result_filter beside WITH TOTALS"));

@@ -289,6 +289,7 @@ impl Binder<'_> {
         alias: Option<String>,
     ) -> Result<Option<(Plan, Source)>> {
         let Some(table) = find(name) else { return Ok(None) };
+        self.may_read_view()?;
         let text = table.query();
         let statement = parse_statement(text.as_bytes(), ParseOptions::default())?;
         let ast::StatementKind::Query(query) = &statement.kind else {

@@ -195,6 +195,8 @@ pub struct Binder<'a> {
     reads_sets: bool,
     /// Whether the source of a dictionary is bound.
     loads: Cell<bool>,
+    /// Whether an `additional_result_filter` in what is bound can only be a stored text's own (see [`Binder::may_read_view`]).
+    has_stored_filter: Cell<bool>,
     /// Whether rows are read for IN, and so may be those of a table of engine Set.
     members: Cell<bool>,
     /// Whether a table of engine Set or Join is bound for looking up (see [`Binder::for_lookup`]).
@@ -266,6 +268,7 @@ impl<'a> Binder<'a> {
             shard: RefCell::default(),
             next_shard: RefCell::default(),
             loads: Cell::new(false),
+            has_stored_filter: Cell::new(false),
             members: Cell::new(false),
             looks_up: Cell::new(false),
             indirect: Cell::new(false),

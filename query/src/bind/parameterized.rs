@@ -58,6 +58,7 @@ impl Binder<'_> {
         let Some(schema) = self.called_view(f) else { return Ok(None) };
         let Some(view) = &schema.view else { return Ok(None) };
         self.env.counters.used.note_path(Used::View, &[&*schema.database, &*schema.name]);
+        self.may_read_view()?;
         // ClickHouse takes FINAL of a view, and does nothing.
         self.last.set(false);
         let mut values = HashMap::new();
@@ -78,7 +79,8 @@ impl Binder<'_> {
         let around = self.given.replace(Some(std::sync::Arc::new(values)));
         // The names that its arguments read mean nothing inside of it.
         let names = self.around.take();
-        let bound = self.as_of_definer(&schema, || self.indirectly(|| self.query(&query, &Rc::default())));
+        let bind = || self.indirectly(|| self.query(&query, &Rc::default()));
+        let bound = self.stored_under(&self.settings(), || self.as_of_definer(&schema, bind));
         self.around.replace(names);
         self.given.replace(around);
         let (plan, mut source) = super::from::subquery_source(bound?, alias);

@@ -64,6 +64,7 @@ impl Binder<'_> {
             return Err(Error::unsupported(format!("SETTINGS of table function {}", f.name)));
         }
         if super::sample::is_view(f) {
+            self.may_read_view()?;
             self.last.set(false);
         }
         // These are known in any case.

@@ -466,7 +466,7 @@ fn section_of(
     let (mut bound, place) = with_binder(&env, |b| {
         // To ClickHouse these rows are a result: `additional_result_filter` holds, the query's own or else the INSERT's.
         let rows = || b.result_filtered(b.query(&query, &Rc::default())?);
-        Ok((b.query_of_view(view, rows)?, b.fresh()))
+        Ok((b.stored_under(&of_insert.settings, || b.query_of_view(view, rows))?, b.fresh()))
     })?;
     super::block_order::keep(&env, &mut bound.plan, place);
     let (mut block, _held) = run::whole(&env, bound)?;
