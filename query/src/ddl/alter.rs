@@ -381,7 +381,7 @@ pub(super) fn altered(
     if next.view.is_none() {
         crate::insert::Completer::new(env, Arc::new(next.clone()))?;
     }
-    columns::check_calls(env, &next, commands.iter().copied().filter_map(columns::given_by))?;
+    columns::check_calls(env, &next, commands.iter().copied().flat_map(columns::given_by))?;
     Ok(next)
 }
 

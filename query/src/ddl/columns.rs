@@ -332,15 +332,16 @@ pub(super) fn qualify_sets(env: &QueryEnv, database: &str, e: &mut ast::Expr) {
     });
 }
 
-/// Binds those of a statement's expressions that the table got as defaults and checks. Their kept texts are spared the refusals of
-/// queries, since an earlier build may have let them in; what is written now is not.
+/// Binds those of a statement's expressions that the table got as defaults, checks and TTLs of columns. Their kept texts are spared the
+/// refusals of queries, since an earlier build may have let them in; what is written now is not.
 pub(super) fn check_calls<'e>(
     env: &Arc<QueryEnv>,
     t: &TableSchema,
     written: impl Iterator<Item = &'e ast::Expr>,
 ) -> Result<()> {
     let checks = t.constraints.iter().filter(|c| !c.assume).map(|c| c.expression.as_str());
-    let computed: BTreeSet<&str> = t.columns.iter().filter_map(|c| c.default.as_deref()).chain(checks).collect();
+    let of_columns = t.columns.iter().flat_map(|c| [c.default.as_deref(), c.ttl.as_deref()]).flatten();
+    let computed: BTreeSet<&str> = of_columns.chain(checks).collect();
     let assumptions = t.constraints.iter().filter(|c| c.assume && !env.is_copying_definition);
     let assumed: BTreeSet<&str> = assumptions.map(|c| c.expression.as_str()).collect();
     let all = visible(&t.columns);
@@ -378,13 +379,18 @@ fn may_be_assumed(t: &TableSchema, e: &ast::Expr, error: Error) -> Result<()> {
     super::create::reads(e, &t.columns)
 }
 
-/// The default or the constraint that a command gives.
-pub(super) fn given_by(command: &ast::AlterCommand) -> Option<&ast::Expr> {
+/// The default and the TTL that a statement gives a column.
+pub(super) fn given_to(column: &ast::ColumnDef) -> Vec<&ast::Expr> {
+    column.default.iter().filter_map(|default| default.expr.as_ref()).chain(&column.ttl).collect()
+}
+
+/// The same of a command, or its constraint.
+pub(super) fn given_by(command: &ast::AlterCommand) -> Vec<&ast::Expr> {
     use ast::AlterCommand::*;
     match command {
-        AddColumn { column, .. } | ModifyColumn { column, .. } => column.default.as_ref()?.expr.as_ref(),
-        AddConstraint { constraint, .. } | ModifyConstraint { constraint, .. } => Some(&constraint.expr),
-        _ => None,
+        AddColumn { column, .. } | ModifyColumn { column, .. } => given_to(column),
+        AddConstraint { constraint, .. } | ModifyConstraint { constraint, .. } => vec![&constraint.expr],
+        _ => Vec::new(),
     }
 }
 

@@ -359,8 +359,8 @@ fn described(env: &Arc<QueryEnv>, c: &ast::CreateTable, database: &str) -> Resul
     // Every expression must bind over the table as it will be.
     crate::insert::Completer::new(env, Arc::new(schema.clone()))?;
     if let Some(e) = elements {
-        let defaults = e.columns.iter().filter_map(|c| c.default.as_ref()?.expr.as_ref());
-        columns::check_calls(env, &schema, defaults.chain(e.constraints.iter().map(|c| &c.expr)))?;
+        let given = e.columns.iter().flat_map(columns::given_to);
+        columns::check_calls(env, &schema, given.chain(e.constraints.iter().map(|c| &c.expr)))?;
     }
     Ok((schema, fill))
 }
