@@ -371,9 +371,11 @@ fn value_or_null(args: &[Expr], context: &EvalContext) -> Result<Expr> {
         return Ok(value);
     }
     let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
-    let mut found = call_named("mapContains", args.to_vec(), context)?;
-    if let Some(key) = args.get(1).filter(|key| key.ty.is_nullable()) {
-        found = call_named("and", vec![call_named("isNotNull", vec![key.clone()], context)?, found], context)?;
-    }
-    call_named("if", vec![found, value, null], context)
+    // The key's place is looked up as its value is: `mapContains` also finds a text that only lacks a FixedString's zeros.
+    let call = |name: &str, args: Vec<Expr>| call_named(name, args, context);
+    let keys = call("mapKeys", vec![args[0].clone()])?;
+    let places = call("mapFromArrays", vec![keys.clone(), call("arrayEnumerate", vec![keys])?])?;
+    let place = call("arrayElement", vec![places, args[1].clone()])?;
+    let found = call("greater", vec![place, Expr::literal(Value::UInt(0), Type::UInt8)])?;
+    call("if", vec![found, value, null])
 }
