@@ -8,6 +8,7 @@ import urllib.request
 import pytest
 from opentelemetry.proto.collector.logs.v1.logs_service_pb2 import ExportLogsServiceRequest
 
+from lib.memory import Peak
 from lib.server import QueryError
 from lib.stored import held, of_groups
 from lib.wait import running, until
@@ -183,3 +184,13 @@ def test_a_flush_keeps_no_copy_of_a_long_bound_for_each_granule(own):
     server.query("INSERT INTO t FORMAT Native", body=b"\x01\x80\x20\x01s\x16LowCardinality(String)" + rows)
     until(lambda: held(server, "part") == 4096, what="the flush")
     assert server.peak_mib() < BUDGET_MIB // 2
+
+
+@pytest.mark.parametrize("keys", ["", "GROUP BY number"])
+def test_aggregates_that_each_keep_a_little_of_one_batch_ask_together(own, keys):
+    server = own("--memory", "256MiB").start()
+    kept, peak = ", ".join(f"groupArray({100 + i})(s)" for i in range(80)), Peak(server.pid)
+    with pytest.raises(QueryError) as refused:
+        server.query(f"SELECT {kept} FROM (SELECT number, repeat(toString(number % 10), 100000) AS s FROM numbers(30)) {keys} FORMAT Null", max_memory_usage=32 << 20)
+    assert refused.value.code == 241
+    assert peak.growth() < 150 << 20

@@ -15,6 +15,7 @@ use datafusion::logical_expr::function::{AccumulatorArgs, StateFieldsArgs};
 use datafusion::logical_expr::utils::AggregateOrderSensitivity;
 use datafusion::logical_expr::{Accumulator, AggregateUDFImpl, EmitTo, GroupsAccumulator, Signature, Volatility};
 use olly_types::batch::used_bytes;
+use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Type};
 use std::hash::{Hash, Hasher};
 use std::ops::Range;
@@ -87,6 +88,7 @@ impl AggUdf {
             total: 0,
             answer: self.with_state.then(|| self.answer()),
             max_groups: self.max_groups,
+            added: self.context.memory.empty(),
             context: Arc::clone(&self.context),
         })
     }
@@ -144,6 +146,8 @@ pub struct GroupStates {
     answer: Option<Type>,
     /// 0: no limit.
     max_groups: u64,
+    /// Without keys: what the last batch added, up to a [`PART`]. DataFusion holds that only once all aggregates have had the batch.
+    added: Reservation,
     context: Arc<EvalContext>,
 }
 
@@ -337,9 +341,14 @@ impl GroupsAccumulator for GroupStates {
 impl Accumulator for GroupStates {
     fn update_batch(&mut self, values: &[ArrayRef]) -> DfResult<()> {
         let rows = values.first().map_or(0, |v| v.len());
-        self.update(values, &vec![0; rows], 1)
+        self.added.force(0);
+        let before = self.states.get_mut().bytes();
+        self.update(values, &vec![0; rows], 1)?;
+        let added = self.states.get_mut().bytes().saturating_sub(before) as u64;
+        self.added.resize(added.min(PART)).map_err(|e| to_df(e.into()))
     }
     fn evaluate(&mut self) -> DfResult<ScalarValue> {
+        self.added.force(0);
         let array = self.finish(1)?;
         ScalarValue::try_from_array(&array, 0)
     }
@@ -347,6 +356,7 @@ impl Accumulator for GroupStates {
         self.states.lock().bytes() + std::mem::size_of::<Self>()
     }
     fn state(&mut self) -> DfResult<Vec<ScalarValue>> {
+        self.added.force(0);
         let array = self.save(0..1, usize::MAX)?;
         // DataFusion copies it twice.
         let _copies =

@@ -1,6 +1,7 @@
 //! The groups that one partition of a stage has in memory.
 //!
 //! Invariant: they are held of the query's memory until their last state has gone, but for what the batch added that filled it.
+//! That, and a batch of their states, is metered over all aggregates: each of hundreds may take too little to ask by itself.
 
 use super::keys::Keys;
 use super::{Handed, SHORT_SHARE, Stage};
@@ -9,6 +10,7 @@ use crate::exec::guard::TARGET;
 use crate::exec::held::shortened;
 use crate::exec::node::Batches;
 use crate::exec::own::owned;
+use crate::expr::meter;
 use crate::plan::udaf::{AggUdf, GroupStates};
 use crate::plan::udf::to_df;
 use arrow::array::{ArrayRef, RecordBatch};
@@ -91,7 +93,12 @@ impl Table {
     fn add_rows(&mut self, batch: &RecordBatch) -> DfResult<()> {
         self.keys.find(&values(&self.stage.keys, batch)?, &mut self.groups)?;
         let (groups, total) = (&self.groups, self.keys.len());
-        self.calls.iter_mut().try_for_each(|call| call.states.update(&values(&call.args, batch)?, groups, total))
+        let _metered = meter::enter(&self.stage.env.0.context);
+        for call in &mut self.calls {
+            call.states.update(&values(&call.args, batch)?, groups, total)?;
+            meter::catch_up().map_err(to_df)?;
+        }
+        Ok(())
     }
 
     /// Takes groups that were [`Handed`] on. Further columns may follow theirs.
@@ -99,7 +106,12 @@ impl Table {
         let (keys, states) = batch.columns().split_at(self.stage.keys.len());
         self.keys.find(keys, &mut self.groups)?;
         let (groups, total) = (self.groups.iter().map(|group| *group as usize), self.keys.len());
-        self.calls.iter_mut().zip(states).try_for_each(|(call, saved)| call.states.merge(saved, groups.clone(), total))
+        let _metered = meter::enter(&self.stage.env.0.context);
+        for (call, saved) in self.calls.iter_mut().zip(states) {
+            call.states.merge(saved, groups.clone(), total)?;
+            meter::catch_up().map_err(to_df)?;
+        }
+        Ok(())
     }
 
     fn state_bytes(&self) -> usize {
@@ -155,8 +167,10 @@ impl Leaving {
         let most = self.most_rows.min(keys.num_rows() - start);
         let mut rows = fitting_rows(most, self.most_bytes, |from, to| bytes_of(keys, start + from, start + to));
         let mut states = Vec::with_capacity(self.calls.len());
+        let _metered = meter::enter(&self.stage.env.0.context);
         for call in &mut self.calls {
             let saved = call.states.save(start..start + rows, self.most_bytes as usize)?;
+            meter::catch_up().map_err(to_df)?;
             rows = saved.len();
             states.push(saved);
         }
