@@ -194,3 +194,13 @@ def test_aggregates_that_each_keep_a_little_of_one_batch_ask_together(own, keys)
         server.query(f"SELECT {kept} FROM (SELECT number, repeat(toString(number % 10), 100000) AS s FROM numbers(30)) {keys} FORMAT Null", max_memory_usage=32 << 20)
     assert refused.value.code == 241
     assert peak.growth() < 150 << 20
+
+
+def test_the_rows_of_system_tables_count_for_each_place_that_reads_them(own):
+    server = own("--memory", "256MiB").start()
+    server.query(f"CREATE TABLE t (a UInt8 COMMENT '{'x' * 2_000_000}') ENGINE = Null", max_query_size=4 << 20)
+    read = "SELECT length(comment) FROM system.columns WHERE table = 't'"
+    assert server.query(read, max_memory_usage=20 << 20) == "2000000\n"
+    with pytest.raises(QueryError) as refused:
+        server.query(" UNION ALL ".join([read] * 30), max_memory_usage=20 << 20)
+    assert refused.value.code == 241

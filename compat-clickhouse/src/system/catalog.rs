@@ -6,6 +6,7 @@ use olly_query::bind::{information_schema, tables_of_merge};
 use olly_query::ddl::{inner_of, needed_tables, reads_whole};
 use olly_query::engine::{SystemContext, SystemTables};
 use olly_query::exec::TableRows;
+use olly_query::expr::meter;
 use olly_query::sql::without_secrets;
 use olly_types::catalog::Database;
 use olly_types::port::PartInfo;
@@ -123,6 +124,7 @@ fn tables(system: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         }
         row.push(uncompressed_bytes(cx, t).map_or(Value::Null, Value::UInt));
         out.push(row);
+        meter::catch_up()?;
     }
     for rows in cx.session.temporaries() {
         out.push(table_row(cx, &rows.schema, Some(&rows), (0, 0))?);
@@ -452,6 +454,7 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             let kinds = c.statistics.as_deref().unwrap_or_default();
             row.push(s(kinds.replace("tdigest", "TDigest").replace("uniq", "Uniq").replace(", ", ",")));
             out.push(row);
+            meter::catch_up()?;
         }
     }
     for table in built_in(t, cx) {

@@ -25,6 +25,7 @@ use crate::format::{self, FormatOptions};
 use crate::input::{Held, Slice};
 use olly_query::engine::files::PackedFile;
 use olly_query::engine::{Data, Detected, FileFormat, Given, NextBlock, RowsEncoder, SystemContext, SystemTables};
+use olly_query::expr::meter;
 use olly_types::budget::Reservation;
 use olly_types::part_log::PartLog;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -101,6 +102,7 @@ impl SystemTables for Tables {
             let values: Vec<Value> = rows.iter().map(value).collect();
             let array = olly_types::value::array_of(&values, &column.ty)?;
             block.columns.push((column.name.to_string(), column.ty.clone(), array));
+            meter::catch_up()?;
         }
         Ok(block)
     }

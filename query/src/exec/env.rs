@@ -10,6 +10,7 @@ use olly_types::port::TableSnapshot;
 use olly_types::{ColumnId, Result, TableId, TableRef, TableSchema, TenantId};
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, OnceLock};
 
 /// Rows of a table in memory, in carriers: all of its stored columns.
@@ -59,6 +60,8 @@ pub struct QueryEnv {
     snapshots: Mutex<HashMap<TableId, Arc<dyn TableSnapshot>>>,
     /// Memory of rows that are part of the plan.
     held: Mutex<Vec<Reservation>>,
+    /// Bytes of the rows of system tables that were made for it.
+    pub(super) system_bytes: AtomicU64,
 }
 
 /// Ends what the server asks itself with whoever waits for it.
@@ -103,6 +106,7 @@ impl QueryEnv {
             tables: Mutex::default(),
             snapshots: Mutex::default(),
             held: Mutex::default(),
+            system_bytes: AtomicU64::new(0),
         }
     }
     /// The same surroundings for another query, without what came with this one.
@@ -130,6 +134,7 @@ impl QueryEnv {
             tables: Mutex::default(),
             snapshots: Mutex::default(),
             held: Mutex::default(),
+            system_bytes: AtomicU64::new(0),
         }
     }
     /// The same surroundings for the query of a view over rows that are being inserted. To ClickHouse they are one block, which

@@ -7,9 +7,10 @@ use super::QueryEnv;
 use super::limits::Counted;
 use crate::engine::{Settings, SystemContext};
 use crate::expr::metered::value_at;
-use crate::expr::{Expr, eval};
+use crate::expr::{Expr, eval, meter};
 use crate::func::Column;
 use crate::plan::{Col, ColId, Plan};
+use olly_types::batch::held_bytes;
 use olly_types::error::tried;
 use olly_types::schema::TableRef;
 use olly_types::value::array_of;
@@ -18,6 +19,9 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+
+/// Bytes of system tables that a query has without asking: they tell what is going on however full the memory is.
+const UNASKED: u64 = 16 << 20;
 
 /// A system table whose rows are not made yet.
 pub struct Unmade {
@@ -101,7 +105,15 @@ pub(crate) fn made(env: &QueryEnv, table: &Unmade, conditions: &[Expr]) -> Resul
     let unwanted = unwanted(env, &of_names)?;
     let counts_parts = table.counts_parts.load(Ordering::Relaxed);
     let context = SystemContext { unwanted: &unwanted, counts_parts, ..env.system_context(&table.settings) };
-    let block = env.shared.system.rows(&table.name, &context)?;
+    let block = {
+        let _metered = meter::enter(&env.context);
+        env.shared.system.rows(&table.name, &context)?
+    };
+    let bytes: u64 = block.columns.iter().map(|(_, _, array)| held_bytes(array)).sum();
+    let all = env.system_bytes.fetch_add(bytes, Ordering::Relaxed) + bytes;
+    if all > UNASKED {
+        env.hold(env.memory.reserve(bytes.min(all - UNASKED))?);
+    }
     let arrays = block.columns.into_iter().map(|(_, _, array)| array).collect();
     Ok(Plan::Values { columns: table.columns.clone(), arrays, rows: block.rows, counted: Counted::Columns })
 }
