@@ -70,7 +70,10 @@ pub(super) fn check(written: &str, function: &str, args: &[Expr], context: &Eval
         }
         ("rightPadUTF8", _) => has_constants(function, args, &[2]),
         ("accurateCastOrNull", [_, ty, ..]) => has_null(ty),
-        ("arrayElement" | "arrayElementOrNull", [map, x]) => is_key(function, map.ty.base(), x.ty.base()),
+        ("arrayElement" | "arrayElementOrNull", [map, x]) => {
+            is_key(function, map.ty.base(), x.ty.base())?;
+            names_member(map.ty.base(), x)
+        }
         ("countMatchesCaseInsensitive", [_, pattern]) => has_ascii_cases(pattern),
         (
             "has" | "notHas" | "indexOf" | "indexOfAssumeSorted" | "countEqual" | "mapContains" | "mapContainsValue",
@@ -249,20 +252,40 @@ fn is_among_constants(item: &Type, sought: &Type) -> Result<()> {
     Ok(())
 }
 
-/// `m[x]` knows no fractions, nothing that has parts, and no Enum for a text.
+/// `m[x]` knows no fractions, nothing that has parts, no Enum for a text, and no number for an address or the reverse.
 fn is_key(function: &str, map: &Type, x: &Type) -> Result<()> {
     let Type::Map(key, _) = map else { return Ok(()) };
     let is_unknown = |ty: &Type| match ty {
         Type::Array(_) | Type::Tuple(_) | Type::Map(..) | Type::DateTime64(..) | Type::Time(Some(_)) => true,
         ty => ty.is_float() || ty.decimal_digits().is_some(),
     };
+    let are_apart = |key: &Type| {
+        *key == Type::Nothing || key.is_string() && x.is_enum() || (*key == Type::Ipv4) != (*x == Type::Ipv4)
+    };
     match (key.base(), x) {
-        (Type::Nothing, _) | (_, Type::Nothing) => Ok(()),
-        (key, x) if is_unknown(key) || is_unknown(x) || key.is_string() && x.is_enum() => {
+        (_, Type::Nothing) => Ok(()),
+        (key, x) if is_unknown(key) || is_unknown(x) || are_apart(key) => {
             let text = format!("Illegal types of arguments: {map}, {x} for function {function}");
             Err(Error::new(Code::IllegalTypeOfArgument, text))
         }
         _ => Ok(()),
+    }
+}
+
+/// Error 691 for a constant text that names no member of the Enum which a map's keys are; 48 for a member's number, which ClickHouse finds.
+fn names_member(map: &Type, x: &Expr) -> Result<()> {
+    let (Type::Map(keys, _), Some(Value::Bytes(text))) = (map, x.as_literal()) else { return Ok(()) };
+    let is_name = match keys.base() {
+        Type::Enum8(members) => members.iter().any(|(name, _)| *name.as_bytes() == **text),
+        Type::Enum16(members) => members.iter().any(|(name, _)| *name.as_bytes() == **text),
+        _ => return Ok(()),
+    };
+    if is_name || !x.ty.base().is_string() {
+        Ok(())
+    } else if super::compare::has_member(keys.base(), text) {
+        Err(Error::unsupported("the number of an Enum's member as a text for a map's key (write its name)"))
+    } else {
+        Err(olly_types::near::unknown_member(text, keys.base()))
     }
 }
 
