@@ -353,6 +353,7 @@ fn described(env: &Arc<QueryEnv>, c: &ast::CreateTable, database: &str) -> Resul
     columns::check_ttl(&schema)?;
     super::ttl::never_null(env, &schema)?;
     super::ttl::settle_groupings(env, &mut schema)?;
+    super::ttl::check_sets(env, &schema, &c.storage.ttl)?;
     for p in elements.iter().flat_map(|e| &e.projections) {
         super::projection::add(env, &mut schema, p)?;
     }

@@ -181,6 +181,7 @@ fn dropped_by(env: &Arc<QueryEnv>, elements: &[TtlElement], columns: &[ColumnDef
 /// `MODIFY TTL`
 pub(super) fn modify(env: &Arc<QueryEnv>, t: &mut TableSchema, elements: &[TtlElement]) -> Result<()> {
     let (next, text) = ttl(env, elements, &t.columns)?;
+    check_sets(env, t, elements)?;
     if text != t.ttl_text && !env.settings.bool_or("materialize_ttl_after_modify", true)? {
         let since = ColumnId(t.next_column());
         t.columns.push(since_mark(since, "TTL"));
@@ -191,6 +192,14 @@ pub(super) fn modify(env: &Arc<QueryEnv>, t: &mut TableSchema, elements: &[TtlEl
     }
     (t.ttl, t.ttl_text) = (next, text);
     Ok(())
+}
+
+/// Binds SET as a statement has written it: the kept text is spared the refusals of queries.
+pub(super) fn check_sets(env: &Arc<QueryEnv>, t: &TableSchema, elements: &[TtlElement]) -> Result<()> {
+    elements.iter().try_for_each(|e| match &e.action {
+        TtlAction::GroupBy { set, .. } => Binder::new(env, None).check_ttl_set(t, set),
+        _ => Ok(()),
+    })
 }
 
 fn is_grouping(e: &TtlElement) -> bool {
